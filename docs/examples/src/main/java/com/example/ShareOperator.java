@@ -40,7 +40,7 @@ public final class ShareOperator {
         return plan.prune(FOLDER).condition(Condition.ready(true, "Created", "all folders exist"));
     }
 
-    public static void main(String[] args) {
+    static void main(String[] args) {
         var server = ExternalSystem.of(SHARE, "example.com/files", ShareOperator::prefix)
                 .kind(FOLDER, new FileServer(Path.of("target/server")))
                 .keptIf(_ -> true) // a deleted Share leaves its folders on the server

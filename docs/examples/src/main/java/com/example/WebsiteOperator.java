@@ -80,7 +80,7 @@ public final class WebsiteOperator {
                         .reconcile(WebsiteOperator::reconcile));
     }
 
-    public static void main(String[] args) {
+    static void main(String[] args) {
         operator().run(args);
     }
 }

@@ -30,7 +30,7 @@ class ChangedDefaultTest {
             return seen;
         }
         var running = seen.owned(V1StatefulSet.class);
-        int replicas = running.isEmpty() ? 3 : running.get(0).getSpec().getReplicas();
+        int replicas = running.isEmpty() ? 3 : running.getFirst().getSpec().getReplicas();
         return seen.withSpec(new StoreSpec(replicas));
     }
     // endregion

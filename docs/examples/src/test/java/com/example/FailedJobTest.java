@@ -43,7 +43,7 @@ class FailedJobTest {
 
     private static V1Job createFailedJob(String image) {
         var first = PlannedSteps.of(reconcile(shop(image).build()));
-        V1Job job = first.objects(V1Job.class).get(0);
+        V1Job job = first.objects(V1Job.class).getFirst();
         job.getMetadata().uid("1");
         var failed = new V1JobCondition().type("Failed").status("True").reason("BackoffLimitExceeded");
         return job.status(new V1JobStatus().addConditionsItem(failed));
@@ -73,7 +73,7 @@ class FailedJobTest {
             cluster.create(SHOP, "books", new ShopSpec("typo:1"));
             sim.pass(Duration.ofMinutes(2));
             var failed = List.of(createFailedJob("typo:1"));
-            assertThat(simulated.get(simulated.size() - 1))
+            assertThat(simulated.getLast())
                     .contains(new ShopStatus(true))
                     .isEqualTo(
                             summarize(shop("typo:1").owned(V1Job.class, failed).build()));
@@ -81,7 +81,7 @@ class FailedJobTest {
             simulated.clear();
             cluster.edit(SHOP, "books", _ -> new ShopSpec("importer:1"));
             sim.pass(Duration.ofMinutes(2));
-            assertThat(simulated.get(0))
+            assertThat(simulated.getFirst())
                     .isEqualTo(summarize(
                             shop("importer:1").owned(V1Job.class, failed).build()));
         }
@@ -91,7 +91,7 @@ class FailedJobTest {
         var plan = reconcile(seen);
         return List.of(
                 plan.status(),
-                plan.conditions().get(0).reason(),
+                plan.conditions().getFirst().reason(),
                 PlannedSteps.of(plan).deleted(V1Job.class));
     }
 

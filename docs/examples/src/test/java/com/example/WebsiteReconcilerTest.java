@@ -24,7 +24,7 @@ class WebsiteReconcilerTest {
         assertEquals(1, planned.objects(V1ConfigMap.class).size());
         assertEquals(1, planned.objects(V1Deployment.class).size());
         assertEquals(1, planned.objects(V1Service.class).size());
-        assertEquals("RollingOut", plan.conditions().get(0).reason());
+        assertEquals("RollingOut", plan.conditions().getFirst().reason());
     }
 }
 // endregion

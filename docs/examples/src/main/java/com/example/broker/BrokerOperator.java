@@ -57,8 +57,8 @@ final class BrokerOperator {
             return plan.condition(Condition.ready(false, "SecretMissing", message))
                     .warningEvent("SecretMissing", message);
         }
-        logSecret(seen, secrets.get(0));
-        var servers = Rollout.of(seen, statefulSet(seen, secrets.get(0)));
+        logSecret(seen, secrets.getFirst());
+        var servers = Rollout.of(seen, statefulSet(seen, secrets.getFirst()));
         return plan.apply(service(seen)).apply(servers).condition(servers.readyCondition());
     }
     // endregion

@@ -57,10 +57,11 @@ public final class CacheOperator {
 
     private static V1Volume volume(Storage storage) {
         var volume = new V1Volume().name("storage");
-        return storage instanceof Storage.Disk disk
-                ? volume.hostPath(new V1HostPathVolumeSource().path(disk.path()))
-                : volume.persistentVolumeClaim(
-                        new V1PersistentVolumeClaimVolumeSource().claimName(((Storage.VolumeClaim) storage).name()));
+        return switch (storage) {
+            case Storage.Disk(String path) -> volume.hostPath(new V1HostPathVolumeSource().path(path));
+            case Storage.VolumeClaim(String name) ->
+                volume.persistentVolumeClaim(new V1PersistentVolumeClaimVolumeSource().claimName(name));
+        };
     }
 
     static Operator operator() {
@@ -69,7 +70,7 @@ public final class CacheOperator {
                 .controller(Controller.of(KIND).owns(V1Deployment.class).reconcile(CacheOperator::reconcile));
     }
 
-    public static void main(String[] args) {
+    static void main(String[] args) {
         operator().run(args);
     }
 }

@@ -47,7 +47,7 @@ public final class SettingOperator {
             return new Entry(
                     "", "the pod " + seen.spec().pod() + " is missing, or lacks the label example.com/settings");
         }
-        if (!Pods.isReady(found.get(0))) {
+        if (!Pods.isReady(found.getFirst())) {
             String lastLine = pods.log(pod(seen), seen.spec().container(), 1);
             return new Entry("", "the pod is not ready: " + lastLine.strip());
         }
@@ -108,7 +108,7 @@ public final class SettingOperator {
     }
     // endregion
 
-    public static void main(String[] args) {
+    static void main(String[] args) {
         operator().run(args);
     }
 }

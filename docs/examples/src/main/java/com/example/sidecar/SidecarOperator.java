@@ -83,7 +83,7 @@ public final class SidecarOperator {
                 .admission(WEBHOOK);
     }
 
-    public static void main(String[] args) {
+    static void main(String[] args) {
         operator().run(args);
     }
     // endregion

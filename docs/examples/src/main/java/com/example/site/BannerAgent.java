@@ -78,7 +78,7 @@ final class BannerAgent implements Agent {
         return true;
     }
 
-    public static void main(String[] args) throws InterruptedException {
+    static void main() throws InterruptedException {
         var environment = OperatorEnvironment.detect();
         var map = new ResourceKey(System.getenv("POD_NAMESPACE"), System.getenv("BANNER"));
         var agent = new BannerAgent(environment, map, Path.of("/www/banner.txt"));

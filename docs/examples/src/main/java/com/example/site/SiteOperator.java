@@ -69,7 +69,7 @@ public final class SiteOperator {
             return plan.condition(Condition.ready(false, "FilesMissing", message))
                     .warningEvent("FilesMissing", message);
         }
-        return register(seen, plan.apply(deployment(seen, files.get(0))).apply(service(seen)), ready);
+        return register(seen, plan.apply(deployment(seen, files.getFirst())).apply(service(seen)), ready);
     }
     // endregion
 
@@ -143,15 +143,19 @@ public final class SiteOperator {
 
     // region change-dns
     private static void changeDns(Dns dns, DnsChange change, ActionContext context) throws Exception {
-        String address = dns.get(change.host()).address();
-        if (change instanceof DnsChange.Unregister) {
-            if (address.equals(change.address())) {
-                dns.delete(change.host(), context.timeout(WRITE_TIMEOUT));
+        String current = dns.get(change.host()).address();
+        switch (change) {
+            case DnsChange.Register(String host, String address) -> {
+                if (!current.isEmpty() && !current.equals(address)) {
+                    throw new ActionRejectedException("HostTaken", host + " points to " + current);
+                }
+                dns.put(host, address, context.timeout(WRITE_TIMEOUT));
             }
-        } else if (address.isEmpty() || address.equals(change.address())) {
-            dns.put(change.host(), change.address(), context.timeout(WRITE_TIMEOUT));
-        } else {
-            throw new ActionRejectedException("HostTaken", change.host() + " points to " + address);
+            case DnsChange.Unregister(String host, String address) -> {
+                if (current.equals(address)) {
+                    dns.delete(host, context.timeout(WRITE_TIMEOUT));
+                }
+            }
         }
     }
     // endregion
@@ -195,7 +199,7 @@ public final class SiteOperator {
                 .controller(controller(dns));
     }
 
-    public static void main(String[] args) {
+    static void main(String[] args) {
         String url = System.getenv().getOrDefault("DNS_URL", "http://localhost:8053");
         operator(new HttpDns(URI.create(url)))
                 .leaderElection(LeaderElection.lease("site-operator"))

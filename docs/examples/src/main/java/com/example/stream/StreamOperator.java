@@ -92,13 +92,13 @@ final class StreamOperator {
                     env:
                     - name: OPERATORLIB_NAMESPACES
                       valueFrom: {fieldRef: {fieldPath: "metadata.annotations['olm.targetNamespaces']"}}
-                """).get(0));
+                """).getFirst());
         return operator.crdPolicy(CrdPolicy.CHECK)
                 .webhookServer(SERVER.managedElsewhere(Path.of("/tmp/k8s-webhook-server/serving-certs")))
                 .installation(operator.installation().podTemplate(namespaces));
     }
 
-    public static void main(String[] args) {
+    static void main(String[] args) {
         Operator operator = operator(PROTECTED);
         (System.getenv("UNDER_OLM") == null ? operator : underOlm(operator)).run(args);
     }

@@ -70,8 +70,8 @@ record ClusterNodes(List<Node> nodes, boolean serves) {
     boolean agreesWith(Node other) {
         List<Node> known = find(other.member());
         return known.size() == 1
-                && known.get(0).id().equals(other.id())
-                && known.get(0).address().equals(other.address())
-                && known.get(0).slots().equals(other.slots());
+                && known.getFirst().id().equals(other.id())
+                && known.getFirst().address().equals(other.address())
+                && known.getFirst().slots().equals(other.slots());
     }
 }

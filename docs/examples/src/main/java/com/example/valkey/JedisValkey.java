@@ -61,12 +61,10 @@ final class JedisValkey implements Valkey {
 
     @Override
     public void change(Servers servers, Change change, Duration timeout) throws IOException {
-        if (change instanceof Change.Join join) {
-            join(servers, join.member(), timeout);
-        } else if (change instanceof Change.Move move) {
-            move(servers, move, timeout);
-        } else if (change instanceof Change.Remove remove) {
-            remove(servers, remove.member(), timeout);
+        switch (change) {
+            case Change.Join(int member) -> join(servers, member, timeout);
+            case Change.Move move -> move(servers, move, timeout);
+            case Change.Remove(int member) -> remove(servers, member, timeout);
         }
     }
 

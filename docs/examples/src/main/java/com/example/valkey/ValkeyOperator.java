@@ -40,7 +40,7 @@ public final class ValkeyOperator {
 
     private ValkeyOperator() {}
 
-    public static void main(String[] args) {
+    static void main(String[] args) {
         operator(new JedisValkey())
                 .leaderElection(LeaderElection.lease("valkey-operator"))
                 .run(args);

@@ -134,7 +134,7 @@ final class WikiOperator {
                 new V1ObjectMeta().name("data"), seen.spec().storage(), null);
         var template = pods(seen, "db", "wiki-db:1", "Always");
         var mount = new V1VolumeMount().name("data").mountPath("/var/lib/wiki-db");
-        requireNonNull(template.getSpec()).getContainers().get(0).addVolumeMountsItem(mount);
+        requireNonNull(template.getSpec()).getContainers().getFirst().addVolumeMountsItem(mount);
         var set = Resources.statefulSet(seen.childMeta("db"), labels(seen, "db"), 1, template);
         requireNonNull(set.getSpec()).serviceName(seen.meta().name() + "-db").addVolumeClaimTemplatesItem(claim);
         return set;

@@ -148,7 +148,7 @@ class Fabric8CrdTest {
                 .generate();
         try (var files = Files.list(folder)) {
             String yaml = Files.readString(files.findFirst().orElseThrow());
-            return new Gson().toJson(KubeYaml.read(yaml).get(0));
+            return new Gson().toJson(KubeYaml.read(yaml).getFirst());
         }
     }
 
@@ -195,7 +195,7 @@ class Fabric8CrdTest {
                         status.ports = seen.spec().ports;
                         status.template = seen.spec().template;
                         status.conditions = List.of(new ForumCondition());
-                        status.conditions.get(0).moderator = "kim";
+                        status.conditions.getFirst().moderator = "kim";
                         return Plan.of(status);
                     }));
             cluster.operator(ports -> operator.start(ports.environment()));

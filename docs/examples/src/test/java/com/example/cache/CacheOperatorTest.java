@@ -25,7 +25,7 @@ class CacheOperatorTest {
 
         assertThat(plan.status())
                 .isEqualTo(ImmutableCacheStatus.builder().ready(0).build());
-        var deployment = PlannedSteps.of(plan).objects(V1Deployment.class).get(0);
+        var deployment = PlannedSteps.of(plan).objects(V1Deployment.class).getFirst();
         assertThat(deployment.getSpec().getReplicas()).isEqualTo(3);
         assertThat(deployment.getSpec().getTemplate().getSpec().getVolumes())
                 .extracting(volume -> volume.getPersistentVolumeClaim().getClaimName())

@@ -92,5 +92,6 @@ final class Moto implements AutoCloseable {
     @Override
     public void close() {
         process.close();
+        http.close();
     }
 }

@@ -41,7 +41,7 @@ record PodUser(KubeClient client) {
     }
 
     static JsonObject parse(String yaml) {
-        return YamlReader.STRICT.objects(yaml).get(0);
+        return YamlReader.STRICT.objects(yaml).getFirst();
     }
 
     JsonObject create(JsonObject object) {
@@ -101,7 +101,7 @@ record PodUser(KubeClient client) {
     }
 
     static List<JsonObject> mountsOf(JsonObject pod) {
-        return Json.objects(Json.objects(pod, "spec", "containers").get(0), "volumeMounts");
+        return Json.objects(Json.objects(pod, "spec", "containers").getFirst(), "volumeMounts");
     }
 
     /** Returns the pods that could be created. */

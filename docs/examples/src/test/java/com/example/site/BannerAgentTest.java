@@ -36,7 +36,7 @@ class BannerAgentTest {
         var seen = Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
                 .build();
         var plan = BannerExamples.configure(seen, Plan.of(new SiteStatus(0)));
-        return PlannedSteps.of(plan).objects(V1ConfigMap.class).get(0);
+        return PlannedSteps.of(plan).objects(V1ConfigMap.class).getFirst();
     }
 
     @Test
@@ -82,7 +82,7 @@ class BannerAgentTest {
         var seen = Observed.of(SiteOperator.SITE, "default", "hello", new SiteSpec("pages", "www.example.com", 1))
                 .build();
         var source = (DeclaredPoll.State<SiteSpec, SiteStatus>)
-                ValueInternals.declarationsOf(controller).polls().get(0).source();
+                ValueInternals.declarationsOf(controller).polls().getFirst().source();
         var banners = (Banners) source.function().poll(seen);
         assertThat(banners.states()).isEmpty();
     }

@@ -69,17 +69,26 @@ final class SimulatedValkey implements Valkey {
         for (int member : ring(servers).joined()) {
             ring = disk(servers, member).ring;
         }
-        if (change instanceof Change.Join join
-                && disk(servers, join.member()).ring.isEmpty()) {
-            disk(servers, join.member()).ring = ring;
-            add(servers, join.member(), ring.isEmpty() ? Ring.SLOTS : 0);
-            hasBegun = true;
-        } else if (change instanceof Change.Move move && ring.containsKey(move.to())) {
-            int count = Math.min(move.slots(), disk(servers, move.from()).slots);
-            add(servers, move.to(), count); // first, because it throws if the target is down
-            add(servers, move.from(), -count);
-        } else if (change instanceof Change.Remove remove && ring.remove(remove.member(), 0)) {
-            disk(servers, remove.member()).ring = Map.of();
+        switch (change) {
+            case Change.Join(int member) -> {
+                if (disk(servers, member).ring.isEmpty()) {
+                    disk(servers, member).ring = ring;
+                    add(servers, member, ring.isEmpty() ? Ring.SLOTS : 0);
+                    hasBegun = true;
+                }
+            }
+            case Change.Move(int from, int to, int slots) -> {
+                if (ring.containsKey(to)) {
+                    int count = Math.min(slots, disk(servers, from).slots);
+                    add(servers, to, count); // first, because it throws if the target is down
+                    add(servers, from, -count);
+                }
+            }
+            case Change.Remove(int member) -> {
+                if (ring.remove(member, 0)) {
+                    disk(servers, member).ring = Map.of();
+                }
+            }
         }
     }
 

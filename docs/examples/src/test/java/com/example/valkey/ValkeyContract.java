@@ -202,7 +202,7 @@ abstract class ValkeyContract {
     public static final class WithoutProbes {
         private WithoutProbes() {}
 
-        public static void main(String[] args) {
+        static void main(String[] args) {
             ValkeyOperator.operator(new JedisValkey()).withoutHttpServer().run(args);
         }
     }

@@ -22,7 +22,8 @@ class StoredWikisTest {
     /** The example of the releases up to 0.4.0 did not mount its claim. */
     @Test
     void aWikiOfAnEarlyReleaseKeepsItsPasswordAndIsNotMigratedAgain() {
-        Upgrades.verify(scenario, STORED.resolve("0.2.0/wiki.yaml"), "restarted StatefulSet default/team-db: *volumeMounts*");
+        Upgrades.verify(
+                scenario, STORED.resolve("0.2.0/wiki.yaml"), "restarted StatefulSet default/team-db: *volumeMounts*");
     }
 
     @Test

@@ -157,7 +157,7 @@ class PagesTest {
         var block = JAVA_BLOCK.matcher(readme);
 
         assertThat(block.find(readme.indexOf("## A whole operator"))).isTrue();
-        assertThat(block.group(1)).contains("public static void main");
+        assertThat(block.group(1)).contains("static void main(");
         assertThat(block.group(1).lines()).hasSizeLessThan(LINES_OF_A_WHOLE_OPERATOR);
         assertThat(Checkout.file("operator-lib/src/main/javadoc/overview.html"))
                 .content()

@@ -3,7 +3,6 @@ package io.operatorlib.nativeimage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.ShareOperator;
-import com.example.foreign.Beans;
 import com.google.common.reflect.ClassPath;
 import com.google.gson.Gson;
 import com.google.gson.reflect.TypeToken;
@@ -17,15 +16,12 @@ import java.lang.reflect.Modifier;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DayOfWeek;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Whether operator-lib-native finds the types of the manual's examples. That module cannot depend on them, because users build it. */
 class ExampleTypesTest {

@@ -4,19 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.example.foreign.Beans;
 import com.example.nativeimage.Examples;
-import com.google.common.reflect.ClassPath;
 import com.google.gson.Gson;
-import com.google.gson.reflect.TypeToken;
-import io.kubernetes.client.openapi.models.V1CronJob;
-import io.kubernetes.client.openapi.models.V1Deployment;
 import io.operatorlib.Kind;
-import io.operatorlib.internal.json.Codec;
 import java.io.IOException;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.net.URISyntaxException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -56,8 +47,7 @@ class CodecTypesTest {
 
     @Test
     void onlyAJarThatRefersToTheLibraryIsTheOperatorsOwn(@TempDir Path operator, @TempDir Path other) throws Exception {
-        Files.writeString(
-                copy(operator, Examples.class, Beans.Listed.class).resolve("crds.yaml"), "");
+        Files.writeString(copy(operator, Examples.class, Beans.Listed.class).resolve("crds.yaml"), "");
         for (String name : List.of("META-INF/fabric8/crd.yml", "META-INF/services/a.Service")) {
             Files.createDirectories(operator.resolve(name).getParent());
             Files.writeString(operator.resolve(name), "");

@@ -127,7 +127,7 @@ class ResourcePagesTest {
 
     private static boolean has(JsonObject object, String path) {
         var rest = new ArrayList<>(List.of(path.split("\\.", -1)));
-        String last = rest.remove(rest.size() - 1);
+        String last = rest.removeLast();
         var here = object;
         for (String name : rest) {
             if (!here.has(name)) {

@@ -77,12 +77,13 @@ final class RunningSample implements AutoCloseable {
 
     /** Waits until a page of the application's HTTP server contains a pattern. */
     void awaitPage(String port, String path, String pattern) throws Exception {
-        var client =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .timeout(TIMEOUT)
                 .build();
-        await(() -> client.send(request, BodyHandlers.ofString()).body(), pattern);
+        try (var client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            await(() -> client.send(request, BodyHandlers.ofString()).body(), pattern);
+        }
     }
 
     /** Sends SIGTERM, waits for the end, and returns the log. */

@@ -125,12 +125,11 @@ record Page(Path file, List<Action> actions) {
     }
 
     private static Action shown(Action action, String output) {
-        if (action instanceof Type type) {
-            return new Type(type.commands(), output);
-        }
-        if (action instanceof Start start) {
-            return new Start(start.terminal(), start.commands(), output);
-        }
-        throw new IllegalArgumentException("nothing was typed that could print this: " + output);
+        return switch (action) {
+            case Type(String commands, String _) -> new Type(commands, output);
+            case Start(String terminal, String commands, String _) -> new Start(terminal, commands, output);
+            case End _, InClone _, Write _, Edit _ ->
+                throw new IllegalArgumentException("nothing was typed that could print this: " + output);
+        };
     }
 }

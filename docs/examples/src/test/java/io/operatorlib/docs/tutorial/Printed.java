@@ -20,8 +20,8 @@ record Printed(List<String> lines) {
         var lines = new ArrayList<String>();
         String text = CANCELLED_WATCH.matcher(raw).replaceAll("");
         text.replaceAll("\u001b\\[[0-9;]*m", "").lines().map(Printed::plain).forEach(lines::add);
-        while (!lines.isEmpty() && lines.get(lines.size() - 1).isEmpty()) {
-            lines.remove(lines.size() - 1);
+        while (!lines.isEmpty() && lines.getLast().isEmpty()) {
+            lines.removeLast();
         }
         return new Printed(lines);
     }

@@ -71,25 +71,27 @@ final class Reader implements AutoCloseable {
 
     void follow(Page page) throws IOException, InterruptedException {
         for (Page.Action action : page.actions()) {
-            if (action instanceof Page.Type type) {
-                type(type);
-            } else if (action instanceof Page.Start start) {
-                end(start.terminal());
-                start(start);
-            } else if (action instanceof Page.End end) {
-                end(end.terminal());
-            } else if (action instanceof Page.Write write) {
-                Files.writeString(terminal.folder().resolve(write.path()), write.text());
-            } else if (action instanceof Page.Edit edit) {
-                Path file = terminal.folder().resolve(edit.path());
-                String text = Files.readString(file);
-                assertThat(text).containsOnlyOnce(edit.before());
-                Files.writeString(file, text.replace(edit.before(), edit.after()));
-            } else if (action instanceof Page.InClone inClone) {
-                try (var there = terminal("clone", clone)) {
-                    assertThat(there.run(inClone.commands(), PATIENCE.multipliedBy(5)))
-                            .as("%s%s", inClone.commands(), there.printed())
-                            .isZero();
+            switch (action) {
+                case Page.Type type -> type(type);
+                case Page.Start start -> {
+                    end(start.terminal());
+                    start(start);
+                }
+                case Page.End(String name) -> end(name);
+                case Page.Write(String path, String text) ->
+                    Files.writeString(terminal.folder().resolve(path), text);
+                case Page.Edit(String path, String before, String after) -> {
+                    Path file = terminal.folder().resolve(path);
+                    String text = Files.readString(file);
+                    assertThat(text).containsOnlyOnce(before);
+                    Files.writeString(file, text.replace(before, after));
+                }
+                case Page.InClone(String commands) -> {
+                    try (var there = terminal("clone", clone)) {
+                        assertThat(there.run(commands, PATIENCE.multipliedBy(5)))
+                                .as("%s%s", commands, there.printed())
+                                .isZero();
+                    }
                 }
             }
         }

@@ -14,7 +14,7 @@ import java.util.List;
 public final class BothExamples {
     private BothExamples() {}
 
-    public static void main(String[] args) throws IOException {
+    static void main(String[] args) throws IOException {
         for (Operator operator : List.of(ValkeyForUpgrade.operator(), WikiForUpgrade.operator())) {
             var _ = operator.withoutHttpServer()
                     .serve(OperatorEnvironment.of(KubeApis.fromKubeconfig(Path.of(args[0]))));

@@ -86,7 +86,10 @@ class ExamplesUpgradeIT {
         start("controllers.log", Servers.controllerManager(folder.resolve("kubeconfig"), controllers));
         awaitReady();
         // only what is recorded prevents a second migration
-        client.delete(JOBS, Json.key(list(JOBS).getFirst()), DeleteOptions.DEFAULT.propagation(DeletionPropagation.BACKGROUND));
+        client.delete(
+                JOBS,
+                Json.key(list(JOBS).getFirst()),
+                DeleteOptions.DEFAULT.propagation(DeletionPropagation.BACKGROUND));
         await(() -> assertThat(list(JOBS)).isEmpty());
         await(() -> assertThat(list(PODS)).hasSize(4));
         Map<String, String> before = state();
@@ -208,7 +211,8 @@ class ExamplesUpgradeIT {
                 started.put(Json.uid(pod), Json.key(pod).name());
                 String status = Json.text(pod, "spec", "restartPolicy").equals("Never")
                         ? "{'phase':'Succeeded'}"
-                        : "{'phase':'Running','podIP':'10.0.0.%d','conditions':[{'type':'Ready','status':'True'}]}".formatted(started.size());
+                        : "{'phase':'Running','podIP':'10.0.0.%d','conditions':[{'type':'Ready','status':'True'}]}"
+                                .formatted(started.size());
                 client.mergePatch(PODS, Json.key(pod), "status", json("{'status':" + status + "}"), "kubelet");
             }
         }

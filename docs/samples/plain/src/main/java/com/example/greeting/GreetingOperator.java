@@ -34,7 +34,7 @@ public final class GreetingOperator {
                 .controller(Controller.of(GREETING).owns(V1ConfigMap.class).reconcile(GreetingOperator::reconcile));
     }
 
-    public static void main(String[] args) {
+    static void main(String[] args) {
         operator().run(args);
     }
 }

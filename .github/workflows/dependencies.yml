@@ -20,5 +20,5 @@ jobs:
         with:
           go-version: "1.27"
           cache: false
-      - run: go install github.com/google/osv-scanner/v2/cmd/osv-scanner@v2.2.2
+      - run: go install github.com/google/osv-scanner/v2/cmd/osv-scanner@v2.7.1
       - run: tools/releasing/check-dependencies

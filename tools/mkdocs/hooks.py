@@ -8,11 +8,13 @@ from collections import Counter
 from functools import partial
 from pathlib import Path
 from urllib.parse import quote, unquote, urlsplit
-from xml.etree.ElementTree import SubElement
+from xml.etree.ElementTree import Element, SubElement
 
-from markdown import Extension
+from markdown import Extension, Markdown
 from markdown.treeprocessors import Treeprocessor
-from mkdocs.structure.files import File, InclusionLevel
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.structure.files import File, Files, InclusionLevel
+from mkdocs.structure.pages import Page
 from mkdocs.utils import get_relative_url
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -34,12 +36,12 @@ type Navigation = list[str | dict[str, str | Navigation]]
 log = logging.getLogger("mkdocs.hooks")
 
 
-def on_config(config):
+def on_config(config: MkDocsConfig) -> MkDocsConfig:
     config.nav = navigation()
     return config
 
 
-def on_files(files, config):
+def on_files(files: Files, config: MkDocsConfig) -> Files:
     if JAVADOC:
         for path in sorted(Path(JAVADOC).rglob("*")):
             # The JDK adds licences in Markdown, which must not become pages.
@@ -49,7 +51,7 @@ def on_files(files, config):
     return files
 
 
-def on_page_markdown(markdown, page, config, files):
+def on_page_markdown(markdown: str, page: Page, config: MkDocsConfig, files: Files) -> str:
     if page.file.src_uri == INDEX:
         page.meta["search"] = {"exclude": True}
     elif page.file.src_uri.startswith("contributing/"):
@@ -86,7 +88,7 @@ def read_section(section: str, listed: set[str]) -> tuple[str, Navigation]:
     return heading, pages
 
 
-def github_anchor(used, heading, separator):
+def github_anchor(used: Counter[str], heading: str, separator: str) -> str:
     """Returns the anchor that GitHub gives a heading. `used` counts the anchors of the page so far."""
     anchor = re.sub(r"[^\w -]", "", heading.lower()).replace(" ", separator)
     repeats = used[anchor]
@@ -97,11 +99,11 @@ def github_anchor(used, heading, separator):
 class GitHubPage(Extension):
     """The Markdown extension for one page."""
 
-    def __init__(self, page, config, files):
+    def __init__(self, page: Page, config: MkDocsConfig, files: Files) -> None:
         super().__init__()
         self.links = RepositoryLinks(page, config, files)
 
-    def extendMarkdown(self, md):
+    def extendMarkdown(self, md: Markdown) -> None:
         # After the headings have anchors (priority 5), and before MkDocs checks the links (0).
         md.treeprocessors.register(self.links, "repository_links", 2)
         md.treeprocessors.register(Tables(), "github_tables", 2)
@@ -110,7 +112,7 @@ class GitHubPage(Extension):
 class Tables(Treeprocessor):
     """Unescapes pipes in code as GitHub does, lets long names break, and labels the cells of wide tables for manual.css."""
 
-    def run(self, root):
+    def run(self, root: Element) -> None:
         for table in root.iter("table"):
             for code in table.iter("code"):
                 code.text = (code.text or "").replace("\\|", "|")
@@ -129,13 +131,13 @@ class Tables(Treeprocessor):
 class RepositoryLinks(Treeprocessor):
     """Points links to files outside the manual at GitHub, or at copies if the repository has no URL."""
 
-    def __init__(self, page, config, files):
+    def __init__(self, page: Page, config: MkDocsConfig, files: Files) -> None:
         super().__init__()
         self.source = page.file.src_uri
         self.config = config
         self.files = files
 
-    def run(self, root):
+    def run(self, root: Element) -> None:
         for link in root.iter("a"):
             url = urlsplit(link.get("href", ""))
             if url.scheme or url.netloc or not url.path:
@@ -146,16 +148,16 @@ class RepositoryLinks(Treeprocessor):
             elif not self.is_in_manual(target):
                 link.set("href", self.on_github(target, url.fragment) if self.config.repo_url else self.copy(target))
 
-    def is_in_manual(self, target):
+    def is_in_manual(self, target: Path) -> bool:
         file = self.files.get_file_from_path(os.path.relpath(target, DOCS))
         return file is not None and file.inclusion.is_included()
 
-    def on_github(self, target, fragment):
+    def on_github(self, target: Path, fragment: str) -> str:
         view = "tree" if target.is_dir() else "blob"
         url = f"{self.config.repo_url.rstrip('/')}/{view}/{REVISION}/{quote(target.relative_to(ROOT).as_posix())}"
         return f"{url}#{fragment}" if fragment else url
 
-    def copy(self, target):
+    def copy(self, target: Path) -> str:
         """Adds the text of a file, or the names in a folder, to the site, and returns the link to it."""
         name = target.relative_to(ROOT).as_posix()
         uri = f"repository/{name.lstrip('.')}.html"  # web servers hide .github

@@ -53,13 +53,26 @@ public final class PlannedSteps {
     }
 
     private static Optional<String> findStop(Step step) {
-        if (step instanceof Step.RollOut rollout && rollout.awaited() && !rollout.complete()) {
-            return Optional.ofNullable(rollout.workload().getMetadata().getName());
-        }
-        if (step instanceof Step.PerformOnClaims work) {
-            return work.obstacle();
-        }
-        return step instanceof Step.Wait wait && !wait.ready() ? Optional.of(wait.what()) : Optional.empty();
+        return switch (step) {
+            case Step.RollOut rollout ->
+                rollout.awaited() && !rollout.complete()
+                        ? Optional.ofNullable(rollout.workload().getMetadata().getName())
+                        : Optional.empty();
+            case Step.PerformOnClaims work -> work.obstacle();
+            case Step.Wait(boolean ready, var what) -> ready ? Optional.empty() : Optional.of(what);
+            case Step.OnBuilt _,
+                    Step.OnObserved _,
+                    Step.Action _,
+                    Step.Expanded _,
+                    Step.DryRun _,
+                    Step.Prune _,
+                    Step.Remember _,
+                    Step.ApplyExternal _,
+                    Step.PruneExternal _,
+                    Step.Report _,
+                    Step.Together _,
+                    Step.Independent _ -> Optional.empty();
+        };
     }
 
     private <N extends Step> Stream<N> find(Class<N> type) {

@@ -86,7 +86,7 @@ public final class SimulatedKind<D> {
      * @param shown gives the value that listings show meanwhile
      */
     public SimulatedKind<D> busyFor(Duration time, UnaryOperator<D> shown) {
-        if (time.isNegative() || time.isZero()) {
+        if (!time.isPositive()) {
             throw new IllegalArgumentException("the time of busyFor must be positive, not " + time);
         }
         return new SimulatedKind<>(

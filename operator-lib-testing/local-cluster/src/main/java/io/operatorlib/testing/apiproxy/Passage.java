@@ -153,66 +153,101 @@ final class Passage {
             if (rule.afterArrival()) {
                 continue;
             }
-            if (rule.reaction() instanceof Reaction.Before before) {
-                before.hook().accept(call);
-            }
-            if (rule.reaction() instanceof Reaction.Headers headers) {
-                headers.observer().accept(http.headers());
-            }
-            if (rule.reaction() instanceof Reaction.Fail fail) {
-                status = fail.error().code();
-                replyWithoutRetry(fail.error());
-                return false;
-            }
-            if (rule.reaction() instanceof Reaction.Crash crash) {
-                crash.kill().run();
-                return false;
-            }
-            ApiFault fault = rule.reaction() instanceof Reaction.Meet meet ? meet.fault() : null;
-            if (fault instanceof ApiFault.Refuse refuse && refuse.which().test(call.request())) {
-                reply(refuse.response());
-                return false;
-            }
-            if (fault instanceof ApiFault.Partition) {
-                while (!rule.ended() && !exchange.clientGone()) {
-                    scheduler.sleep(PassedWatch.LOOK);
+            switch (rule.reaction()) {
+                case Reaction.Before(var hook) -> hook.accept(call);
+                case Reaction.Headers(var observer) -> observer.accept(http.headers());
+                case Reaction.Fail(var error, var _) -> {
+                    status = error.code();
+                    replyWithoutRetry(error);
+                    return false;
                 }
-                return false;
-            }
-            if (fault instanceof ApiFault.Delay delay) {
-                scheduler.sleep(delay.time());
+                case Reaction.Crash(var _, var kill) -> {
+                    kill.run();
+                    return false;
+                }
+                case Reaction.Meet(var fault) -> {
+                    if (stopsRequest(fault, call, rule)) {
+                        return false;
+                    }
+                }
+                case Reaction.Observe _, Reaction.Then _ -> {}
             }
         }
         return true;
+    }
+
+    private boolean stopsRequest(ApiFault fault, Call call, Rule rule) throws IOException, InterruptedException {
+        switch (fault) {
+            case ApiFault.Refuse refuse -> {
+                if (refuse.which().test(call.request())) {
+                    reply(refuse.response());
+                    return true;
+                }
+            }
+            case ApiFault.Partition _ -> {
+                while (!rule.ended() && !exchange.clientGone()) {
+                    scheduler.sleep(PassedWatch.LOOK);
+                }
+                return true;
+            }
+            case ApiFault.Delay(var time) -> scheduler.sleep(time);
+            case ApiFault.SlowReplies _,
+                    ApiFault.CutWatches _,
+                    ApiFault.FreezeWatches _,
+                    ApiFault.SkipEvents _,
+                    ApiFault.OldView _,
+                    ApiFault.LagWatches _,
+                    ApiFault.LoseReplies _,
+                    ApiFault.GatewayTimeouts _,
+                    ApiFault.Down _ -> {}
+        }
+        return false;
     }
 
     /** Tells whether the reply goes on to the client. */
     private boolean leaves(Call call, List<Rule> met, Response response) throws IOException, InterruptedException {
         if (response.isSuccessful()) {
             for (Reaction reaction : rules.accepted(call)) {
-                if (reaction instanceof Reaction.Crash crash) {
-                    crash.kill().run();
-                    return false;
-                }
-                if (reaction instanceof Reaction.Then then) {
-                    then.hook().accept(call);
-                }
-                if (reaction instanceof Reaction.Fail fail) {
-                    replyWithoutRetry(fail.error());
-                    return false;
+                switch (reaction) {
+                    case Reaction.Crash(var _, var kill) -> {
+                        kill.run();
+                        return false;
+                    }
+                    case Reaction.Then(var hook) -> hook.accept(call);
+                    case Reaction.Fail(var error, var _) -> {
+                        replyWithoutRetry(error);
+                        return false;
+                    }
+                    case Reaction.Meet _, Reaction.Headers _, Reaction.Before _, Reaction.Observe _ -> {}
                 }
             }
         }
         for (Rule rule : met) {
-            ApiFault fault = rule.reaction() instanceof Reaction.Meet meet ? meet.fault() : null;
-            if (fault instanceof ApiFault.LoseReplies lose && lose.which().test(call.request())) {
+            if (rule.reaction() instanceof Reaction.Meet(var fault) && stopsReply(fault, call)) {
                 return false;
-            }
-            if (fault instanceof ApiFault.SlowReplies slow) {
-                scheduler.sleep(slow.time());
             }
         }
         return true;
+    }
+
+    private boolean stopsReply(ApiFault fault, Call call) throws InterruptedException {
+        return switch (fault) {
+            case ApiFault.LoseReplies(var which) -> which.test(call.request());
+            case ApiFault.SlowReplies(var time) -> {
+                scheduler.sleep(time);
+                yield false;
+            }
+            case ApiFault.Refuse _,
+                    ApiFault.Delay _,
+                    ApiFault.CutWatches _,
+                    ApiFault.FreezeWatches _,
+                    ApiFault.SkipEvents _,
+                    ApiFault.OldView _,
+                    ApiFault.LagWatches _,
+                    ApiFault.GatewayTimeouts _,
+                    ApiFault.Down _,
+                    ApiFault.Partition _ -> false;
+        };
     }
 
     private void reply(ApiResponse refusal) throws IOException {

@@ -79,31 +79,59 @@ final class PassedWatch {
                 if (next instanceof ApiWatch.Idle) {
                     next = watch.next(LOOK);
                 }
-                Say say = say(call, met);
-                if (say instanceof Say.Break) {
-                    return 0;
-                }
-                if (say instanceof Say.Cut || (next instanceof ApiWatch.Ended && !(say instanceof Say.Hold))) {
-                    out.end();
-                    return 0;
-                }
-                if (say instanceof Say.Fail fail) {
-                    write(error(fail.why()), out);
-                    out.end();
-                    return 0;
-                }
-                if (say instanceof Say.Pass pass && next instanceof ApiWatch.Line line) {
-                    scheduler.sleep(pass.late());
-                    write(line.json(), out);
-                    passed += isOfAnObject(line) ? 1 : 0;
-                    next = new ApiWatch.Idle();
-                } else if (++looks % LOOKS_PER_CLIENT_CHECK == 0 && out.gone()) {
-                    return 0;
-                } else if (say instanceof Say.Hold) {
-                    scheduler.sleep(LOOK);
+                boolean ended = next instanceof ApiWatch.Ended;
+                switch (say(call, met)) {
+                    case Say.Break _ -> {
+                        return 0;
+                    }
+                    case Say.Cut _ -> {
+                        out.end();
+                        return 0;
+                    }
+                    case Say.Fail(var why) -> {
+                        if (!ended) {
+                            write(error(why), out);
+                        }
+                        out.end();
+                        return 0;
+                    }
+                    case Say.Hold _ -> {
+                        if (hasGone(out)) {
+                            return 0;
+                        }
+                        scheduler.sleep(LOOK);
+                    }
+                    case Say.Pass(var late) -> {
+                        if (!deliver(next, late, out)) {
+                            return 0;
+                        }
+                        next = new ApiWatch.Idle();
+                    }
                 }
             }
         }
+    }
+
+    /** Tells whether the watch goes on. */
+    private boolean deliver(ApiWatch.Next next, Duration late, WatchReply out)
+            throws IOException, InterruptedException {
+        return switch (next) {
+            case ApiWatch.Line line -> {
+                scheduler.sleep(late);
+                write(line.json(), out);
+                passed += isOfAnObject(line) ? 1 : 0;
+                yield true;
+            }
+            case ApiWatch.Idle _ -> !hasGone(out);
+            case ApiWatch.Ended _ -> {
+                out.end();
+                yield false;
+            }
+        };
+    }
+
+    private boolean hasGone(WatchReply client) {
+        return ++looks % LOOKS_PER_CLIENT_CHECK == 0 && client.gone();
     }
 
     private Say say(Call call, List<Rule> met) {
@@ -111,22 +139,32 @@ final class PassedWatch {
         boolean held = false;
         Optional<ApiFault.Refuse> failure = Optional.empty();
         for (Rules.Met now : rules.over(call, met, passed).toList()) {
-            if (now.fault() instanceof ApiFault.Partition) {
-                return new Say.Break();
-            } else if (now.fault() instanceof ApiFault.CutWatches) {
-                return new Say.Cut();
-            } else if (now.fault() instanceof ApiFault.FreezeWatches) {
-                held = true;
-            } else if (now.fault() instanceof ApiFault.OldView old) {
-                held |= Long.toString(old.revision())
-                        .equals(call.request().query().get("resourceVersion"));
-            } else if (now.fault() instanceof ApiFault.SkipEvents) {
-                held = true;
-                skipped = true;
-            } else if (now.fault() instanceof ApiFault.LagWatches lag) {
-                late = late.plus(lag.time());
-            } else if (now.fault() instanceof ApiFault.Refuse refuse && now.meant()) {
-                failure = Optional.of(refuse);
+            switch (now.fault()) {
+                case ApiFault.Partition _ -> {
+                    return new Say.Break();
+                }
+                case ApiFault.CutWatches _ -> {
+                    return new Say.Cut();
+                }
+                case ApiFault.FreezeWatches _ -> held = true;
+                case ApiFault.OldView(long revision) ->
+                    held |= Long.toString(revision)
+                            .equals(call.request().query().get("resourceVersion"));
+                case ApiFault.SkipEvents _ -> {
+                    held = true;
+                    skipped = true;
+                }
+                case ApiFault.LagWatches(var time) -> late = late.plus(time);
+                case ApiFault.Refuse refuse -> {
+                    if (now.meant()) {
+                        failure = Optional.of(refuse);
+                    }
+                }
+                case ApiFault.Delay _,
+                        ApiFault.SlowReplies _,
+                        ApiFault.LoseReplies _,
+                        ApiFault.GatewayTimeouts _,
+                        ApiFault.Down _ -> {}
             }
         }
         if (held) {

@@ -39,7 +39,12 @@ public final class Rule {
 
         /** Whether it is for requests that were accepted, and those alone count. */
         default boolean afterwards() {
-            return this instanceof Then || (this instanceof Crash crash && crash.moment() == CrashPoint.Moment.AFTER);
+            return switch (this) {
+                case Then _ -> true;
+                case Crash(var moment, var _) -> moment == CrashPoint.Moment.AFTER;
+                case Fail(var _, boolean afterwards) -> afterwards;
+                case Meet _, Headers _, Before _, Observe _ -> false;
+            };
         }
     }
 

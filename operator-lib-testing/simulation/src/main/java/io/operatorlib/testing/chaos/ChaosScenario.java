@@ -325,7 +325,7 @@ public final class ChaosScenario<W> {
 
     /** Sets the virtual time in which the expectations must become true, for slow changes. The default is 15 minutes. */
     public ChaosScenario<W> convergesWithin(Duration time) {
-        if (time.isNegative() || time.isZero()) {
+        if (!time.isPositive()) {
             throw new IllegalArgumentException("convergesWithin needs a positive time, not " + time);
         }
         return new ChaosScenario<>(parts.withConvergence(time));
@@ -336,7 +336,7 @@ public final class ChaosScenario<W> {
      * which the operator reconciles without an event. The default is 10 minutes.
      */
     public ChaosScenario<W> quietFor(Duration time) {
-        if (time.isNegative() || time.isZero()) {
+        if (!time.isPositive()) {
             throw new IllegalArgumentException("quietFor needs a positive time, not " + time);
         }
         return new ChaosScenario<>(parts.withQuiet(time));

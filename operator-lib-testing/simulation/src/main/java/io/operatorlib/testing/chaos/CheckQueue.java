@@ -81,12 +81,14 @@ final class CheckQueue {
         }
 
         Optional<DynamicTest> toTest() {
-            if (prepared.get() instanceof CheckSuite.Omitted omitted) {
-                begun.set(true);
-                RunningCheck.logNotRun(scenario, name.toString(), omitted.reason());
-                return Optional.empty();
-            }
-            return Optional.of(DynamicTest.dynamicTest(name.toString(), this::execute));
+            return switch (prepared.get()) {
+                case CheckSuite.Applies _ -> Optional.of(DynamicTest.dynamicTest(name.toString(), this::execute));
+                case CheckSuite.Omitted(var reason) -> {
+                    begun.set(true);
+                    RunningCheck.logNotRun(scenario, name.toString(), reason);
+                    yield Optional.empty();
+                }
+            };
         }
 
         private void execute() throws Throwable {
@@ -134,10 +136,13 @@ final class CheckQueue {
         }
 
         private String play() {
-            if (!(prepared.get() instanceof CheckSuite.Applies applies)) {
-                return "";
-            }
-            String summary = applies.test().get();
+            return switch (prepared.get()) {
+                case CheckSuite.Applies(var test) -> addLeftOut(test.get());
+                case CheckSuite.Omitted _ -> "";
+            };
+        }
+
+        private String addLeftOut(String summary) {
             return share.leftOut() == 0
                     ? summary
                     : summary + "; the budget of " + budget.orElseThrow().toSeconds() + " s left out " + share.leftOut()

@@ -98,10 +98,10 @@ final class CheckSuite<W> {
 
     /** A check that a user has asked for by its name is skipped if it does not apply, because no test at all would look like a success. */
     Prepared prepareSelected(CheckName name) {
-        Prepared check = prepare(name);
-        return check instanceof Omitted omitted
-                ? new Applies(() -> Assumptions.abort("not run: " + omitted.reason()))
-                : check;
+        return switch (prepare(name)) {
+            case Applies applies -> applies;
+            case Omitted(var reason) -> new Applies(() -> Assumptions.abort("not run: " + reason));
+        };
     }
 
     /** A failure in the preparation of a check fails only that check. */
@@ -257,9 +257,10 @@ final class CheckSuite<W> {
     }
 
     private static Prepared addRemark(Prepared check, Supplier<String> remark) {
-        return check instanceof Applies applies
-                ? new Applies(() -> applies.test().get() + remark.get())
-                : check;
+        return switch (check) {
+            case Applies(var test) -> new Applies(() -> test.get() + remark.get());
+            case Omitted _ -> check;
+        };
     }
 
     private List<Trial> deriveEarlyDeletions(Survey survey) {

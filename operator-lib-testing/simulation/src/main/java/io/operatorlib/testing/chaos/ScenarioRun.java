@@ -87,7 +87,7 @@ final class ScenarioRun<W> implements AutoCloseable {
         var before = new HashMap<Integer, Integer>();
         for (Turn turn : turns(schedule)) {
             Duration wait = begin.plus(turn.at()).minus(sim.elapsed());
-            if (!wait.isNegative() && !wait.isZero()) {
+            if (wait.isPositive()) {
                 sim.pass(wait);
             }
             var step = schedule.steps().get(turn.step());

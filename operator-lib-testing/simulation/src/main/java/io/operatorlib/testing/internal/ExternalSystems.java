@@ -196,15 +196,18 @@ public final class ExternalSystems {
     public void recordPoll(String resource, Class<?> type, ExternalState<?> state, long nextAt) {
         var poll = new Poll(resource, type);
         lastPollDue = Math.max(lastPollDue, nextAt);
-        if (state instanceof ExternalState.Known<?> known) {
-            if (followsCalls) {
-                firstValues.computeIfAbsent(poll.toString(), _ -> poll.listValues(known.value()));
+        switch (state) {
+            case ExternalState.Known<?> known -> {
+                if (followsCalls) {
+                    firstValues.computeIfAbsent(poll.toString(), _ -> poll.listValues(known.value()));
+                }
+                polled.put(poll, known.value());
+                retries.remove(poll);
             }
-            polled.put(poll, known.value());
-            retries.remove(poll);
-        } else {
-            polled.remove(poll);
-            retries.put(poll, nextAt);
+            case ExternalState.Unknown<?> _ -> {
+                polled.remove(poll);
+                retries.put(poll, nextAt);
+            }
         }
     }
 

@@ -71,7 +71,10 @@ final class RegisterHistory {
     }
 
     private static boolean writes(Action action) {
-        return action instanceof Action.Write || action instanceof Action.Swapped;
+        return switch (action) {
+            case Action.Write _, Action.Swapped _ -> true;
+            case Action.Read _, Action.NotSwapped _ -> false;
+        };
     }
 
     private static @Nullable String made(Operation operation) {

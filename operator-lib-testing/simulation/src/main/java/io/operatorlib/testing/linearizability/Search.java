@@ -126,14 +126,15 @@ final class Search {
             return List.of(state);
         }
         List<State> states = new ArrayList<>();
-        if (action instanceof Action.Read read) {
-            history.makersOf(read.found()).forEach(number -> through(state, number, states));
-        } else if (action instanceof Action.Swapped swap) {
-            history.makersOf(swap.expected()).forEach(number -> through(state, number, states));
-        } else {
-            for (int number = 0; number < history.at(state.next()).unanswered(); number++) {
-                if (action.fits(history.unanswered(number).action().after(null))) {
-                    through(state, number, states);
+        switch (action) {
+            case Action.Read read -> history.makersOf(read.found()).forEach(number -> through(state, number, states));
+            case Action.Swapped swap ->
+                history.makersOf(swap.expected()).forEach(number -> through(state, number, states));
+            case Action.Write _, Action.NotSwapped _ -> {
+                for (int number = 0; number < history.at(state.next()).unanswered(); number++) {
+                    if (action.fits(history.unanswered(number).action().after(null))) {
+                        through(state, number, states);
+                    }
                 }
             }
         }

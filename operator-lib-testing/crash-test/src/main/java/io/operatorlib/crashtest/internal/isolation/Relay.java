@@ -47,7 +47,7 @@ public final class Relay implements Closeable {
             listener.close();
             throw e;
         }
-        fork(() -> accept(target));
+        Thread.startVirtualThread(() -> accept(target));
     }
 
     /**
@@ -97,7 +97,7 @@ public final class Relay implements Closeable {
         try (listener) {
             while (true) {
                 SocketChannel client = listener.accept();
-                fork(() -> join(client, target));
+                Thread.startVirtualThread(() -> join(client, target));
             }
         } catch (IOException _) {
             // the run has ended
@@ -107,7 +107,7 @@ public final class Relay implements Closeable {
     private static void join(SocketChannel client, Target target) {
         try (client;
                 SocketChannel server = target.open(client)) {
-            fork(() -> copy(client, server));
+            Thread.startVirtualThread(() -> copy(client, server));
             copy(server, client);
         } catch (IOException _) {
             // the client sees its connection end
@@ -130,12 +130,6 @@ public final class Relay implements Closeable {
         } catch (IOException _) {
             // the other side sees its connection end
         }
-    }
-
-    private static void fork(Runnable work) {
-        var thread = new Thread(work, "relay");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     /** Stops listening. Connections end when their servers close them. */

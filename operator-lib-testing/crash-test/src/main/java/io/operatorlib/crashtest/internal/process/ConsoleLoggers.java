@@ -79,7 +79,7 @@ final class ConsoleLoggers {
     void restore() {
         while (!changes.isEmpty()) {
             try {
-                changes.remove(changes.size() - 1).run();
+                changes.removeLast().run();
             } catch (ReflectiveOperationException _) {
                 // a wrapper that stays passes everything on
             }

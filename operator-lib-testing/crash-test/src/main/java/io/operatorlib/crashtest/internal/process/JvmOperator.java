@@ -249,11 +249,10 @@ public final class JvmOperator implements RunningOperator {
         }
 
         /** A thread that waits for a socket is runnable too, but in native code. */
-        @SuppressWarnings("deprecation") // Java 17 has no threadId
         boolean busy() {
             var threads = new Thread[2 * group.activeCount()];
             long[] ids = Arrays.stream(threads, 0, group.enumerate(threads))
-                    .mapToLong(Thread::getId)
+                    .mapToLong(Thread::threadId)
                     .toArray();
             return Stream.of(ManagementFactory.getThreadMXBean().getThreadInfo(ids))
                     .anyMatch(info ->

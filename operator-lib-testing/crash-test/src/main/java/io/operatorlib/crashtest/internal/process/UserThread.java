@@ -19,9 +19,7 @@ final class UserThread<T> {
 
     UserThread(ThreadGroup group, Callable<T> code) {
         task = new FutureTask<>(code);
-        thread = new Thread(group, task, "crash-test");
-        thread.setDaemon(true);
-        thread.start();
+        thread = Thread.ofPlatform().group(group).daemon().name("crash-test").start(task);
     }
 
     /** Interrupts the code if it has not returned by then. The message of the timeout is its stack. */

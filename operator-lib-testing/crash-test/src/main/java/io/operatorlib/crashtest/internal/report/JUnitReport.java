@@ -66,7 +66,7 @@ final class JUnitReport {
             case ERROR -> element("error", "the run could not be carried out", trial.detail());
             case NOT_REACHED, UNCONFIRMED, KNOWN ->
                 element("skipped", trial.verdict().toString(), trial.detail());
-            default -> "";
+            case PASSED, RECOVERED_LATE, FAILED -> "";
         };
     }
 

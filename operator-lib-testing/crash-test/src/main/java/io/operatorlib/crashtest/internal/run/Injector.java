@@ -80,7 +80,14 @@ final class Injector {
                 case CONFLICT -> point.before(this::touch);
                 case STALE_WATCH -> point.before(this::freezeWatches);
                 case STALE_RESTART -> point.before(_ -> remember(cluster.revision()));
-                default -> {} // see beforeStep, and UserActions
+                case MISSED_EVENTS,
+                        RESTARTED,
+                        RECREATED,
+                        EDIT_REVERTED,
+                        EDIT_REFUSED,
+                        CHILD_DELETED,
+                        COPIED,
+                        COPIED_TO_NAMESPACE -> {} // see beforeStep, and UserActions
             }
         }
     }

@@ -99,7 +99,16 @@ final class UserActions {
             case CHILD_DELETED -> deleteChild(action.write());
             case COPIED -> copy(false);
             case COPIED_TO_NAMESPACE -> copy(true);
-            default -> throw new IllegalArgumentException(action + " is no user action");
+            case KILLED_AFTER,
+                    KILLED_BEFORE,
+                    REPLY_LOST,
+                    CONFLICT,
+                    SERVER_ERROR,
+                    OUTAGE,
+                    STALE_WATCH,
+                    STALE_RESTART,
+                    KILLED_THEN_DELETED,
+                    MISSED_EVENTS -> throw new IllegalArgumentException(action + " is no user action");
         };
     }
 

@@ -126,7 +126,7 @@ public record OperatorContainer(Manifest workload, JsonObject container) {
         int commandWords = (int) texts("command").count();
         int separator = line.subList(0, commandWords).indexOf("--"); // as in: tini -- /manager
         int start = Math.min(line.size(), separator >= 0 ? separator + 2 : Math.min(1, commandWords));
-        String last = fileName(starter.get(starter.size() - 1));
+        String last = fileName(starter.getLast());
         for (int i = Math.max(0, start - 1); i < line.size() && !line.get(i).startsWith("--"); i++) {
             boolean mayBeSubcommand = starter.size() == 1 && !line.get(i).contains("/");
             if (!mayBeSubcommand && fileName(line.get(i)).equals(last)) {

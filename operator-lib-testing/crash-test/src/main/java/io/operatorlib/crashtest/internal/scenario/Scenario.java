@@ -123,10 +123,16 @@ public record Scenario(
                                 || fault.write().verb().equals("patch");
                     case KILLED_THEN_DELETED -> deletesAfter(fault.step());
                     case MISSED_EVENTS -> fault.step() > 0;
-                    default ->
-                        !fault.kind().isUserAction()
-                                || (fault.step() > 0
-                                        && steps.get(fault.step() - 1).applies());
+                    case KILLED_AFTER, KILLED_BEFORE, REPLY_LOST, SERVER_ERROR, OUTAGE, STALE_WATCH, STALE_RESTART ->
+                        true;
+                    case RESTARTED,
+                            RECREATED,
+                            EDIT_REVERTED,
+                            EDIT_REFUSED,
+                            CHILD_DELETED,
+                            COPIED,
+                            COPIED_TO_NAMESPACE ->
+                        fault.step() > 0 && steps.get(fault.step() - 1).applies();
                 };
     }
 }

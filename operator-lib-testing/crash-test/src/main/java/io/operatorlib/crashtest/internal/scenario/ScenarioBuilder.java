@@ -145,7 +145,7 @@ public final class ScenarioBuilder {
             throw new CannotTestException(
                     "a wait or a check states what the step before it expects; put it after a step");
         }
-        Step last = steps.remove(steps.size() - 1);
+        Step last = steps.removeLast();
         steps.add(new Step(
                 last.action(),
                 last.source(),

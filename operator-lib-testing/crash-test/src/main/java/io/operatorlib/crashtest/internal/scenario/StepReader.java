@@ -25,7 +25,7 @@ final class StepReader {
             } else if (steps.isEmpty()) {
                 throw new CannotTestException("a wait states what the step before it expects; put it after a step");
             } else {
-                Step last = steps.remove(steps.size() - 1);
+                Step last = steps.removeLast();
                 var waits = new ArrayList<>(last.waits());
                 waits.add(Wait.parse(Settings.text(WAIT, step.get(WAIT))));
                 steps.add(new Step(last.action(), last.source(), last.manifests(), List.copyOf(waits)));

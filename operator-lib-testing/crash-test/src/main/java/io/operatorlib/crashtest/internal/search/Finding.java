@@ -69,7 +69,7 @@ public record Finding(List<Trial> trials) {
             String hit = "";
             var near = new HashSet<String>();
             if (!trial.faults().isEmpty()) {
-                Write write = trial.faults().get(trial.faults().size() - 1).write();
+                Write write = trial.faults().getLast().write();
                 List<Write> usual = baseline.shown().writes();
                 hit = write.toString();
                 near.add(hit);

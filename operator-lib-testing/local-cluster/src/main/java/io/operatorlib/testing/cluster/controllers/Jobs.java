@@ -119,7 +119,7 @@ final class Jobs {
                         .namespace(seen.meta().namespace())
                         .name(seen.meta().name())
                         .uid(seen.meta().uid()));
-        return left.isNegative() || left.isZero() ? plan.delete(self) : plan.requeueAfter(left);
+        return left.isPositive() ? plan.requeueAfter(left) : plan.delete(self);
     }
 
     private static boolean indexed(V1JobSpec spec) {

@@ -186,29 +186,33 @@ public final class Kubelet {
 
     private void drain() {
         for (Note note = mailbox.poll(); note != null; note = mailbox.poll()) {
-            if (note instanceof Note.PodChanged changed) {
-                everyone = true;
-                take(changed.change());
-            } else if (note instanceof Note.ServiceChanged changed) {
-                everyone = true;
-                StoredObject after = changed.change().after();
-                if (after == null) {
-                    services.remove(changed.change().key());
-                } else {
-                    services.put(after.key(), after.json());
+            switch (note) {
+                case Note.PodChanged(var change) -> {
+                    everyone = true;
+                    take(change);
                 }
-            } else if (note instanceof Note.Exited exited) {
-                List.copyOf(workers.values()).forEach(worker -> worker.exited(exited.containerId(), exited.exit()));
-            } else if (note instanceof Note.Probed probed) {
-                PodWorker worker = workers.get(probed.podUid());
-                if (worker != null) {
-                    worker.probed(probed.containerId(), probed.type(), probed.result());
+                case Note.ServiceChanged(var change) -> {
+                    everyone = true;
+                    StoredObject after = change.after();
+                    if (after == null) {
+                        services.remove(change.key());
+                    } else {
+                        services.put(after.key(), after.json());
+                    }
                 }
-            } else if (note instanceof Note.ForPod forPod) {
-                workers.values().stream()
-                        .filter(worker -> worker.pod().key().equals(forPod.key()))
-                        .toList()
-                        .forEach(forPod.action());
+                case Note.Exited(var containerId, var exit) ->
+                    List.copyOf(workers.values()).forEach(worker -> worker.exited(containerId, exit));
+                case Note.Probed(var podUid, var containerId, var type, var result) -> {
+                    PodWorker worker = workers.get(podUid);
+                    if (worker != null) {
+                        worker.probed(containerId, type, result);
+                    }
+                }
+                case Note.ForPod(var key, var action) ->
+                    workers.values().stream()
+                            .filter(worker -> worker.pod().key().equals(key))
+                            .toList()
+                            .forEach(action);
             }
         }
     }

@@ -192,9 +192,10 @@ public final class ModelContainers<F> implements ContainerRuntime {
                 .findFirst()
                 .orElseThrow(() -> refused("there is no volume " + mount.volume()));
         var rest = mount.subPath() + path.substring(mount.path().length());
-        return volume instanceof Volume.Folder folder
-                ? "folder:" + folder.path() + "/" + rest
-                : "pod:" + sandbox.uid() + ":" + volume.name() + "/" + rest;
+        return switch (volume) {
+            case Volume.Folder folder -> "folder:" + folder.path() + "/" + rest;
+            case Volume.EmptyDir _, Volume.Files _ -> "pod:" + sandbox.uid() + ":" + volume.name() + "/" + rest;
+        };
     }
 
     private static ContainerException refused(String why) {
@@ -219,9 +220,12 @@ public final class ModelContainers<F> implements ContainerRuntime {
         if (present == null) {
             return new ProbeResult(false, "connection refused");
         }
-        return action instanceof ProbeAction.Http http
-                ? present.program().probe(http)
-                : new ProbeResult(action instanceof ProbeAction.Tcp, "the model knows HTTP and TCP probes only");
+        String limit = "the model knows HTTP and TCP probes only";
+        return switch (action) {
+            case ProbeAction.Http http -> present.program().probe(http);
+            case ProbeAction.Tcp _ -> new ProbeResult(true, limit);
+            case ProbeAction.Exec _ -> new ProbeResult(false, limit);
+        };
     }
 
     @Override

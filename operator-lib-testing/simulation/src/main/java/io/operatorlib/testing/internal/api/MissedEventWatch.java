@@ -71,21 +71,24 @@ final class MissedEventWatch extends ForwardingWatch {
         long until = process.scheduler().nanoTime() + WatchEventLog.DELAY.toNanos();
         ready.add(line);
         while (process.scheduler().nanoTime() < until) {
-            var next = watch.next(Duration.ofNanos(until - process.scheduler().nanoTime()));
-            if (next instanceof Line later) {
-                ready.add(later);
-                if (WatchEvent.of(later)
-                        .filter(other -> other.object().equals(event.object()))
-                        .isPresent()) {
-                    kernel.noteFault(DROPPED + event);
-                    ready.clear();
-                    expired = true;
-                    watch.close();
-                    return EXPIRED;
+            switch (watch.next(Duration.ofNanos(until - process.scheduler().nanoTime()))) {
+                case Line later -> {
+                    ready.add(later);
+                    if (WatchEvent.of(later)
+                            .filter(other -> other.object().equals(event.object()))
+                            .isPresent()) {
+                        kernel.noteFault(DROPPED + event);
+                        ready.clear();
+                        expired = true;
+                        watch.close();
+                        return EXPIRED;
+                    }
                 }
-            } else if (next instanceof Ended) {
-                ready.add(next);
-                break;
+                case Ended ended -> {
+                    ready.add(ended);
+                    return ready.remove();
+                }
+                case Idle _ -> {}
             }
         }
         return ready.remove();

@@ -92,19 +92,34 @@ public final class Network {
      */
     Optional<ApiResponse> send(ProcessRun caller, ApiRequest request, long end) {
         for (var fault : List.copyOf(faults())) {
-            if (fault instanceof ApiFault.Delay delay) {
-                hit(fault);
-                pauseOrLose(caller, delay.time(), end);
-            } else if (fault instanceof ApiFault.Refuse refuse && refuse.which().test(request)) {
-                hit(fault);
-                return Optional.of(refuse.response());
-            } else if (fault instanceof ApiFault.Partition) {
-                hit(fault);
-                pauseOrLose(caller, CONNECT_TIMEOUT, end);
-                throw new KubeApi.NoReplyException("no route to the API server");
-            } else if (fault instanceof ApiFault.Down) {
-                hit(fault);
-                throw new KubeApi.NoReplyException("connection refused");
+            switch (fault) {
+                case ApiFault.Delay(var time) -> {
+                    hit(fault);
+                    pauseOrLose(caller, time, end);
+                }
+                case ApiFault.Refuse refuse -> {
+                    if (refuse.which().test(request)) {
+                        hit(fault);
+                        return Optional.of(refuse.response());
+                    }
+                }
+                case ApiFault.Partition _ -> {
+                    hit(fault);
+                    pauseOrLose(caller, CONNECT_TIMEOUT, end);
+                    throw new KubeApi.NoReplyException("no route to the API server");
+                }
+                case ApiFault.Down _ -> {
+                    hit(fault);
+                    throw new KubeApi.NoReplyException("connection refused");
+                }
+                case ApiFault.SlowReplies _,
+                        ApiFault.CutWatches _,
+                        ApiFault.FreezeWatches _,
+                        ApiFault.SkipEvents _,
+                        ApiFault.OldView _,
+                        ApiFault.LagWatches _,
+                        ApiFault.LoseReplies _,
+                        ApiFault.GatewayTimeouts _ -> {}
             }
         }
         return Optional.empty();
@@ -117,16 +132,29 @@ public final class Network {
      */
     void reply(ProcessRun caller, long end) {
         for (var fault : List.copyOf(faults())) {
-            if (fault instanceof ApiFault.SlowReplies slow) {
-                hit(fault);
-                pauseOrLose(caller, slow.time(), end);
-            } else if (fault instanceof ApiFault.Partition) {
-                hit(fault);
-                pauseOrLose(caller, CONNECT_TIMEOUT, end);
-                throw new KubeApi.NoReplyException("the reply was lost");
-            } else if (fault instanceof ApiFault.Down) {
-                hit(fault);
-                throw new KubeApi.NoReplyException("the connection was closed");
+            switch (fault) {
+                case ApiFault.SlowReplies(var time) -> {
+                    hit(fault);
+                    pauseOrLose(caller, time, end);
+                }
+                case ApiFault.Partition _ -> {
+                    hit(fault);
+                    pauseOrLose(caller, CONNECT_TIMEOUT, end);
+                    throw new KubeApi.NoReplyException("the reply was lost");
+                }
+                case ApiFault.Down _ -> {
+                    hit(fault);
+                    throw new KubeApi.NoReplyException("the connection was closed");
+                }
+                case ApiFault.Refuse _,
+                        ApiFault.Delay _,
+                        ApiFault.CutWatches _,
+                        ApiFault.FreezeWatches _,
+                        ApiFault.SkipEvents _,
+                        ApiFault.OldView _,
+                        ApiFault.LagWatches _,
+                        ApiFault.LoseReplies _,
+                        ApiFault.GatewayTimeouts _ -> {}
             }
         }
     }
@@ -147,10 +175,22 @@ public final class Network {
 
     /** Whether watches end now. */
     boolean watchesEnd() {
-        return !hitting(fault -> fault instanceof ApiFault.CutWatches
-                        || fault instanceof ApiFault.Partition
-                        || fault instanceof ApiFault.Down)
-                .isEmpty();
+        return !hitting(Network::endsWatches).isEmpty();
+    }
+
+    private static boolean endsWatches(ApiFault fault) {
+        return switch (fault) {
+            case ApiFault.CutWatches _, ApiFault.Partition _, ApiFault.Down _ -> true;
+            case ApiFault.Refuse _,
+                    ApiFault.Delay _,
+                    ApiFault.SlowReplies _,
+                    ApiFault.FreezeWatches _,
+                    ApiFault.SkipEvents _,
+                    ApiFault.OldView _,
+                    ApiFault.LagWatches _,
+                    ApiFault.LoseReplies _,
+                    ApiFault.GatewayTimeouts _ -> false;
+        };
     }
 
     /** What a gateway returns instead of the server's response to a request that the server has carried out. */

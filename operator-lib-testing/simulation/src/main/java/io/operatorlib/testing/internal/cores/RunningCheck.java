@@ -20,17 +20,15 @@ public record RunningCheck(String testClass, String scenario, String check, Core
     /** After this time without output, a person wonders whether a test hangs. */
     private static final Duration SILENCE = Duration.ofSeconds(10);
 
-    private static final ThreadLocal<RunningCheck> OF_THREAD = new ThreadLocal<>();
+    private static final ScopedValue<RunningCheck> OF_THREAD = ScopedValue.newInstance();
 
     /** Waits for a processor, runs the check, and returns its summary. */
     public String run(Supplier<String> body) {
-        OF_THREAD.set(this);
         try {
             turn.await();
-            return body.get();
+            return ScopedValue.where(OF_THREAD, this).call(body::get);
         } finally {
             turn.end();
-            OF_THREAD.remove();
         }
     }
 
@@ -70,7 +68,7 @@ public record RunningCheck(String testClass, String scenario, String check, Core
     }
 
     public static Optional<RunningCheck> current() {
-        return Optional.ofNullable(OF_THREAD.get());
+        return OF_THREAD.isBound() ? Optional.of(OF_THREAD.get()) : Optional.empty();
     }
 
     /** Returns a counter that any thread calls after each of that many runs. It logs the progress of this thread's check. */

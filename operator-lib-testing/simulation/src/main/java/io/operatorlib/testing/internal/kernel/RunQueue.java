@@ -80,7 +80,7 @@ final class RunQueue {
 
     /** The virtual time after a duration, counted from now. */
     long deadlineIn(Duration time) {
-        if (time.isNegative() || time.isZero()) {
+        if (!time.isPositive()) {
             return nanos;
         }
         try {

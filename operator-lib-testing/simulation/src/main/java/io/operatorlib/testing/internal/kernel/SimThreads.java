@@ -43,8 +43,7 @@ public final class SimThreads {
         private volatile boolean closed;
 
         Worker(int number) {
-            thread = new Thread(MutedLogs.inherited(this), "sim-" + number);
-            thread.setDaemon(true);
+            thread = Thread.ofPlatform().daemon().name("sim-" + number).unstarted(MutedLogs.inherited(this));
         }
 
         @Override

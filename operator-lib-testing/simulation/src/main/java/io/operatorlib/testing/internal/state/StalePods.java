@@ -35,7 +35,7 @@ public record StalePods(List<Moment> moments) {
     }
 
     private Moment end() {
-        return moments.get(moments.size() - 1);
+        return moments.getLast();
     }
 
     /** For each value, the number of pods that have an older one at the end. */

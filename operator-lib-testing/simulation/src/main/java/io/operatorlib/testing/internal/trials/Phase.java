@@ -100,7 +100,7 @@ public record Phase(
     }
 
     public String lastEdit() {
-        return edits.get(edits.size() - 1);
+        return edits.getLast();
     }
 
     /** The moment, for the description of a trial. */

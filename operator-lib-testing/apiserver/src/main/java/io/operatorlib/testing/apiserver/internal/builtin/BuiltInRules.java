@@ -105,14 +105,15 @@ public final class BuiltInRules implements KindRules {
 
     @Override
     public Decoded decode(JsonObject sent) {
-        Decoded decoded = ModelDecoder.decode(schema, sent, ModelDecoder.context(kind, version));
-        if (decoded instanceof Decoded.Read read) {
-            List<String> warnings = read.complaints().stream()
-                    .map(path -> "unknown field \"" + path + "\"")
-                    .toList();
-            return new Decoded.Read(read.object(), warnings);
-        }
-        return decoded;
+        return switch (ModelDecoder.decode(schema, sent, ModelDecoder.context(kind, version))) {
+            case Decoded.Read(var object, var unknown) ->
+                new Decoded.Read(
+                        object,
+                        unknown.stream()
+                                .map(path -> "unknown field \"" + path + "\"")
+                                .toList());
+            case Decoded.Refused refused -> refused;
+        };
     }
 
     @Override

@@ -102,12 +102,15 @@ public final class CustomRules implements KindRules {
                 return new Decoded.Refused(ModelDecoder.context(kind, version) + "json: cannot unmarshal "
                         + Json.type(sentMetadata) + " into Go value of type v1.ObjectMeta");
             }
-            Decoded decoded = ModelDecoder.decode(metadataSchema, fields, ModelDecoder.context(kind, version));
-            if (!(decoded instanceof Decoded.Read read)) {
-                return decoded;
+            switch (ModelDecoder.decode(metadataSchema, fields, ModelDecoder.context(kind, version))) {
+                case Decoded.Read read -> {
+                    read.complaints().forEach(path -> warnings.add(unknown("metadata." + path)));
+                    object.add("metadata", read.object());
+                }
+                case Decoded.Refused refused -> {
+                    return refused;
+                }
             }
-            read.complaints().forEach(path -> warnings.add(unknown("metadata." + path)));
-            object.add("metadata", read.object());
         }
         Pruning.prune(schema, object).forEach(path -> warnings.add(unknown(path)));
         return new Decoded.Read(object, warnings);

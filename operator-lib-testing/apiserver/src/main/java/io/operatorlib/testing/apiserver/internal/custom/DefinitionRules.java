@@ -154,7 +154,7 @@ public final class DefinitionRules {
             checks.invalid(
                     Path.of("status").child("storedVersions"),
                     first,
-                    "must have the storage version " + stored.get(stored.size() - 1));
+                    "must have the storage version " + stored.getLast());
         }
     }
 

@@ -17,9 +17,9 @@ public final class DisconnectMonitor implements AutoCloseable {
     private volatile boolean over;
 
     private DisconnectMonitor(HttpExchange exchange, ApiResponse response) {
-        this.thread = new Thread(() -> look(exchange, response), "apiserver-client-watch");
-        thread.setDaemon(true);
-        thread.start();
+        // not virtual, because the interrupt in close() would then close the client's socket
+        this.thread =
+                Thread.ofPlatform().daemon().name("apiserver-client-watch").start(() -> look(exchange, response));
     }
 
     public static DisconnectMonitor over(HttpExchange exchange, ApiResponse response) {

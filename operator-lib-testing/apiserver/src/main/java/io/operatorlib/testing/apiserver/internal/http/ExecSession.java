@@ -153,11 +153,9 @@ public final class ExecSession {
         client.end();
     }
 
+    /** Not virtual, because a thread that waits for a pipe of the process would block its carrier. */
     private static Thread thread(String name, Runnable body) {
-        var thread = new Thread(body, name);
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
+        return Thread.ofPlatform().daemon().name(name).start(body);
     }
 
     private void listen() {

@@ -48,13 +48,11 @@ final class ForwardSession {
 
     private void run() throws IOException {
         for (var next = frames.next(); next.isPresent(); next = frames.next()) {
-            SpdyFrames.Frame frame = next.get();
-            if (frame instanceof SpdyFrames.Frame.Open open) {
-                opened(open);
-            } else if (frame instanceof SpdyFrames.Frame.Data data) {
-                write(data);
-            } else if (frame instanceof SpdyFrames.Frame.Reset reset) {
-                Optional.ofNullable(sockets.remove(reset.stream())).ifPresent(ForwardSession::close);
+            switch (next.get()) {
+                case SpdyFrames.Frame.Open open -> opened(open);
+                case SpdyFrames.Frame.Data data -> write(data);
+                case SpdyFrames.Frame.Reset(int stream) ->
+                    Optional.ofNullable(sockets.remove(stream)).ifPresent(ForwardSession::close);
             }
         }
     }
@@ -74,9 +72,7 @@ final class ForwardSession {
         try {
             Socket socket = allowed.pods().connect(allowed.pod(), port);
             sockets.put(open.stream(), socket);
-            var reader = new Thread(() -> tell(open.stream(), errors, socket), "port-forward");
-            reader.setDaemon(true);
-            reader.start();
+            Thread.ofVirtual().name("port-forward").start(() -> tell(open.stream(), errors, socket));
         } catch (IOException e) {
             byte[] why = ("error forwarding port " + port + ": " + e.getMessage()).getBytes(StandardCharsets.UTF_8);
             frames.data(errors, why, why.length, true);

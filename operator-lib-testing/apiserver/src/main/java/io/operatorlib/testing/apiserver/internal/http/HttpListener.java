@@ -62,7 +62,7 @@ final class HttpListener implements AutoCloseable {
             throw new UncheckedIOException("cannot listen on " + address.getHostAddress() + ":" + port, e);
         }
         HttpListener listener = new HttpListener(server, tls, handler);
-        listener.thread("apiserver-accept", listener::accept);
+        thread("apiserver-accept", listener::accept);
         return listener;
     }
 
@@ -118,10 +118,9 @@ final class HttpListener implements AutoCloseable {
         }
     }
 
-    private void thread(String name, Runnable body) {
-        Thread thread = new Thread(body, name);
-        thread.setDaemon(true);
-        thread.start();
+    /** Not virtual, because handlers run the hooks and webhooks of a test, and one that computes must not delay the others. */
+    private static void thread(String name, Runnable body) {
+        Thread.ofPlatform().daemon().name(name).start(body);
     }
 
     /** Stops listening and closes all connections. */

@@ -41,14 +41,21 @@ public final class PodSessions {
         }
         var request =
                 new ApiRequest(method, http.path(), http.query(), "", "", ApiRequest.DEADLINE, OptionalLong.empty());
-        Connection connection = server.connect(caller, request);
-        if (connection instanceof Connection.Refused refused) {
-            try (var reply = refused.reply()) {
-                exchange.reply(reply.status(), ErrorStatus.JSON, reply.text().getBytes(StandardCharsets.UTF_8));
-                return Optional.empty();
+        return switch (server.connect(caller, request)) {
+            case Connection.Allowed allowed -> upgrade(allowed, exec, exchange);
+            case Connection.Refused(var reply) -> {
+                try (reply) {
+                    exchange.reply(
+                            reply.status(), ErrorStatus.JSON, reply.text().getBytes(StandardCharsets.UTF_8));
+                }
+                yield Optional.empty();
             }
-        }
-        var allowed = (Connection.Allowed) connection;
+        };
+    }
+
+    private static Optional<JsonObject> upgrade(Connection.Allowed allowed, boolean exec, HttpExchange exchange)
+            throws IOException {
+        HttpRequest http = exchange.request();
         if (exec) {
             Optional<JsonObject> refusal = ExecSession.refusal(allowed.pod(), http);
             if (refusal.isPresent()) {

@@ -101,22 +101,26 @@ final class ProtobufBody {
                 throw new UnreadableException("this API server does not know field " + wire.number() + " of "
                         + message.name() + "; send JSON");
             }
-            if (field.name().isEmpty() && field.type() instanceof Message inline) {
-                read(new Wire(wire.bytes()), inline, into, depth + 1);
-            } else if (field.type() instanceof Repeated list) {
-                if (!(into.get(field.name()) instanceof JsonArray)) {
-                    into.add(field.name(), new JsonArray());
+            switch (field.type()) {
+                case Message inline
+                when field.name().isEmpty() -> read(new Wire(wire.bytes()), inline, into, depth + 1);
+                case Repeated(var item) -> {
+                    if (!(into.get(field.name()) instanceof JsonArray)) {
+                        into.add(field.name(), new JsonArray());
+                    }
+                    into.getAsJsonArray(field.name()).add(value(wire, item, depth));
                 }
-                into.getAsJsonArray(field.name()).add(value(wire, list.of(), depth));
-            } else if (field.type() instanceof Mapped map) {
-                if (!(into.get(field.name()) instanceof JsonObject)) {
-                    into.add(field.name(), new JsonObject());
+                case Mapped(var to) -> {
+                    if (!(into.get(field.name()) instanceof JsonObject)) {
+                        into.add(field.name(), new JsonObject());
+                    }
+                    entry(new Wire(wire.bytes()), to, into.getAsJsonObject(field.name()), depth);
                 }
-                entry(new Wire(wire.bytes()), map.to(), into.getAsJsonObject(field.name()), depth);
-            } else {
-                JsonElement value = value(wire, field.type(), depth);
-                if (field.zeroes() || !zero(value)) {
-                    into.add(field.name(), value);
+                case Message _, Plain _ -> {
+                    JsonElement value = value(wire, field.type(), depth);
+                    if (field.zeroes() || !zero(value)) {
+                        into.add(field.name(), value);
+                    }
                 }
             }
         }
@@ -152,19 +156,24 @@ final class ProtobufBody {
     }
 
     private JsonElement value(Wire wire, Content type, int depth) {
-        if (type instanceof Message message) {
-            ByteBuffer bytes = wire.bytes();
-            if (message.name().equals("meta/v1.FieldsV1")) {
-                Wire raw = new Wire(bytes);
-                return raw.next() ? JsonParser.parseString(text(raw.bytes())) : new JsonObject();
-            }
-            JsonObject object = new JsonObject();
-            read(new Wire(bytes), message, object, depth + 1);
-            return object;
+        return switch (type) {
+            case Message message -> message(wire.bytes(), message, depth);
+            case Plain plain -> plain(wire, plain);
+            case Repeated _, Mapped _ -> throw new UnreadableException("a list of lists");
+        };
+    }
+
+    private JsonElement message(ByteBuffer bytes, Message message, int depth) {
+        if (message.name().equals("meta/v1.FieldsV1")) {
+            Wire raw = new Wire(bytes);
+            return raw.next() ? JsonParser.parseString(text(raw.bytes())) : new JsonObject();
         }
-        if (!(type instanceof Plain plain)) {
-            throw new UnreadableException("a list of lists");
-        }
+        JsonObject object = new JsonObject();
+        read(new Wire(bytes), message, object, depth + 1);
+        return object;
+    }
+
+    private static JsonElement plain(Wire wire, Plain plain) {
         return switch (plain.letter()) {
             case 's' -> new JsonPrimitive(text(wire.bytes()));
             case 'i' -> new JsonPrimitive(wire.integer());

@@ -185,19 +185,26 @@ final class ResourceHandler {
             WatchReply client = WatchReply.of(exchange);
             int unsent = 0;
             while (true) {
-                ApiWatch.Next next = watch.next(unsent > 0 ? Duration.ZERO : LOOK_FOR_CLIENT);
-                if (next instanceof ApiWatch.Line line) {
-                    client.send(form.event(line.json()));
-                    unsent++;
-                } else if (next instanceof ApiWatch.Ended) {
-                    client.end();
-                    return;
-                } else if (unsent == 0 && client.gone()) {
-                    return;
-                }
-                if (unsent > 0 && (unsent == BURST || next instanceof ApiWatch.Idle)) {
-                    client.flush();
-                    unsent = 0;
+                switch (watch.next(unsent > 0 ? Duration.ZERO : LOOK_FOR_CLIENT)) {
+                    case ApiWatch.Line(var json) -> {
+                        client.send(form.event(json));
+                        if (++unsent == BURST) {
+                            client.flush();
+                            unsent = 0;
+                        }
+                    }
+                    case ApiWatch.Idle _ -> {
+                        if (unsent > 0) {
+                            client.flush();
+                            unsent = 0;
+                        } else if (client.gone()) {
+                            return;
+                        }
+                    }
+                    case ApiWatch.Ended _ -> {
+                        client.end();
+                        return;
+                    }
                 }
             }
         } catch (InterruptedException _) {

@@ -61,9 +61,7 @@ public interface WatchReply {
 
     /** Sends each event as a text message. Messages of the client are read only for pings and the closing handshake. */
     private static WatchReply messages(WebSocket client) {
-        var listener = new Thread(() -> listen(client), "apiserver-watch-socket");
-        listener.setDaemon(true);
-        listener.start();
+        var listener = Thread.ofVirtual().name("apiserver-watch-socket").start(() -> listen(client));
         return new WatchReply() {
             @Override
             public void send(String event) throws IOException {

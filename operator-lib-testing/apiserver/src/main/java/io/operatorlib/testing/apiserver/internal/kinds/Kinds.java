@@ -126,9 +126,10 @@ public final class Kinds {
     }
 
     private static JsonObject prune(KindRules rules, JsonObject object) {
-        return rules.decode(object) instanceof Decoded.Read read
-                ? Json.with(read.object(), "metadata", object.get("metadata"))
-                : object;
+        return switch (rules.decode(object)) {
+            case Decoded.Read(var pruned, var _) -> Json.with(pruned, "metadata", object.get("metadata"));
+            case Decoded.Refused _ -> object;
+        };
     }
 
     private static String storageVersion(JsonObject spec) {

@@ -136,7 +136,7 @@ public final class JsonPatch {
             return value;
         }
         JsonElement parent = parent(document, tokens);
-        String last = tokens.get(tokens.size() - 1);
+        String last = tokens.getLast();
         if (parent instanceof JsonObject object) {
             object.add(last, value);
         } else if (parent instanceof JsonArray array) {
@@ -162,7 +162,7 @@ public final class JsonPatch {
         List<String> tokens = tokens(pointer);
         find(document, pointer);
         JsonElement parent = parent(document, tokens);
-        String last = tokens.get(tokens.size() - 1);
+        String last = tokens.getLast();
         if (parent instanceof JsonObject object) {
             object.remove(last);
         } else if (parent instanceof JsonArray array) {
@@ -177,7 +177,7 @@ public final class JsonPatch {
             return value;
         }
         JsonElement parent = parent(document, tokens);
-        String last = tokens.get(tokens.size() - 1);
+        String last = tokens.getLast();
         if (parent instanceof JsonObject object) {
             object.add(last, value);
         } else if (parent instanceof JsonArray array && index(last, array.size() - 1) >= 0) {

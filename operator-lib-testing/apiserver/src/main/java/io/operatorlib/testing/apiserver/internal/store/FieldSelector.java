@@ -122,7 +122,7 @@ final class FieldSelector {
         if (Json.at(object, path) instanceof JsonPrimitive found) {
             return found.getAsString();
         }
-        return switch (path.get(path.size() - 1)) {
+        return switch (path.getLast()) {
             case "unschedulable", "hostNetwork" -> "false";
             case "replicas", "successful" -> "0";
             default -> "";

@@ -144,17 +144,19 @@ public final class WatchStream implements ApiWatch {
     /** Fills {@link #ready} from the history. */
     private void read() {
         while (ready.isEmpty() && !lost) {
-            Store.Read read = store.read(Versions.stored(kind), position, BATCH);
-            if (!(read instanceof Store.Changes changes)) {
-                lost = true;
-                ready.add(expired());
-                return;
-            }
-            position = changes.upTo();
-            changes.changes().forEach(this::report);
-            if (changes.changes().isEmpty()) {
-                lastRevision = Math.max(lastRevision, changes.revision());
-                return;
+            switch (store.read(Versions.stored(kind), position, BATCH)) {
+                case Store.Lost _ -> {
+                    lost = true;
+                    ready.add(expired());
+                }
+                case Store.Changes(var changes, long upTo, long revision) -> {
+                    position = upTo;
+                    changes.forEach(this::report);
+                    if (changes.isEmpty()) {
+                        lastRevision = Math.max(lastRevision, revision);
+                        return;
+                    }
+                }
             }
         }
     }

@@ -112,11 +112,10 @@ final class BodyParser {
      */
     static Body decoded(ServedKind kind, JsonObject sent, List<String> duplicates, Options options) {
         JsonObject named = Json.with(Json.with(sent, "apiVersion", kind.apiVersion()), "kind", kind.kind());
-        Decoded decoded = kind.rules().decode(named);
-        if (decoded instanceof Decoded.Refused refused) {
-            throw ApiError.badRequest(refused.message());
-        }
-        var read = (Decoded.Read) decoded;
+        Decoded.Read read = switch (kind.rules().decode(named)) {
+            case Decoded.Read decoded -> decoded;
+            case Decoded.Refused(var message) -> throw ApiError.badRequest(message);
+        };
         var warnings = new ArrayList<>(duplicates);
         warnings.addAll(read.complaints());
         if (options.fieldValidation().equals("Strict") && !warnings.isEmpty()) {

@@ -71,16 +71,16 @@ final class PodFolder {
     }
 
     private Path prepare(Volume volume) throws IOException {
-        if (volume instanceof Volume.Folder outlives) {
-            return open(disks.at(Path.of(outlives.path()), outlives.bytes()));
-        }
-        Path path = folder.resolve("volumes").resolve(volume.name());
-        if (volume instanceof Volume.Files files) {
-            Files.createDirectories(path);
-            write(path, files);
-            return path;
-        }
-        return open(path);
+        Path inPod = folder.resolve("volumes").resolve(volume.name());
+        return switch (volume) {
+            case Volume.Folder(var _, var path, long bytes) -> open(disks.at(Path.of(path), bytes));
+            case Volume.EmptyDir _ -> open(inPod);
+            case Volume.Files files -> {
+                Files.createDirectories(inPod);
+                write(inPod, files);
+                yield inPod;
+            }
+        };
     }
 
     private static Path open(Path path) throws IOException {

@@ -95,13 +95,8 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
         this.images = images;
         this.disks = disks;
         this.isolation = Isolation.find();
-        this.launcher = Executors.newSingleThreadExecutor(body -> daemon(body, "container-launcher"));
-    }
-
-    private static Thread daemon(Runnable body, String name) {
-        var thread = new Thread(body, name);
-        thread.setDaemon(true);
-        return thread;
+        this.launcher = Executors.newSingleThreadExecutor(
+                Thread.ofPlatform().daemon().name("container-launcher").factory());
     }
 
     @Override
@@ -158,7 +153,7 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
             Process process = launch(program, environment);
             var started = new ContainerProcess(container, process, sandbox, log, Instant.now());
             processes.put(container.id(), started);
-            daemon(() -> follow(started), "container-" + container.id()).start();
+            Thread.ofPlatform().daemon().name("container-" + container.id()).start(() -> follow(started));
         } catch (IOException e) {
             throw new ContainerException("CreateContainerError", "cannot start the container: " + e);
         }
@@ -272,13 +267,11 @@ public final class ProcessRuntime implements ContainerRuntime, AutoCloseable {
 
     @Override
     public ProbeResult probe(String containerId, ProbeAction action, Duration timeout) {
-        if (action instanceof ProbeAction.Http http) {
-            return Prober.http(http, timeout);
-        }
-        if (action instanceof ProbeAction.Tcp tcp) {
-            return Prober.tcp(tcp, timeout);
-        }
-        return exec(containerId, ((ProbeAction.Exec) action).command(), timeout);
+        return switch (action) {
+            case ProbeAction.Http http -> Prober.http(http, timeout);
+            case ProbeAction.Tcp tcp -> Prober.tcp(tcp, timeout);
+            case ProbeAction.Exec(var command) -> exec(containerId, command, timeout);
+        };
     }
 
     private ProbeResult exec(String containerId, List<String> desired, Duration timeout) {

@@ -33,12 +33,11 @@ record ContainerStatus(ContainerSlot slot, boolean finished) {
     }
 
     private Optional<String> id() {
-        if (slot.state() instanceof State.Running running) {
-            return Optional.of(running.id());
-        }
-        return slot.state() instanceof State.Ended ended
-                ? Optional.of(ended.id())
-                : slot.last().map(State.Ended::id);
+        return switch (slot.state()) {
+            case State.Running running -> Optional.of(running.id());
+            case State.Ended ended -> Optional.of(ended.id());
+            case State.Waiting _ -> slot.last().map(State.Ended::id);
+        };
     }
 
     private JsonObject backoff() {
@@ -50,26 +49,31 @@ record ContainerStatus(ContainerSlot slot, boolean finished) {
     private JsonObject state(State state) {
         var detail = new JsonObject();
         var json = new JsonObject();
-        if (state instanceof State.Waiting waiting) {
-            detail.addProperty("reason", waiting.reason());
-            if (!waiting.message().isEmpty()) {
-                detail.addProperty("message", waiting.message());
+        switch (state) {
+            case State.Waiting(var reason, var message) -> {
+                detail.addProperty("reason", reason);
+                if (!message.isEmpty()) {
+                    detail.addProperty("message", message);
+                }
+                json.add("waiting", detail);
             }
-            json.add("waiting", detail);
-        } else if (state instanceof State.Running running) {
-            detail.addProperty("startedAt", formatTime(running.startedAt()));
-            json.add("running", detail);
-        } else if (state instanceof State.Ended ended) {
-            detail.addProperty("exitCode", ended.exit().code());
-            detail.addProperty("reason", ended.reason());
-            boolean leftResult = ended.exit().success(); // the log is a fallback after a failure only
-            if ((leftResult || fallsBackToLogs()) && !ended.exit().lastWords().isEmpty()) {
-                detail.addProperty("message", ended.exit().lastWords());
+            case State.Running running -> {
+                detail.addProperty("startedAt", formatTime(running.startedAt()));
+                json.add("running", detail);
             }
-            detail.addProperty("startedAt", formatTime(ended.startedAt()));
-            detail.addProperty("finishedAt", formatTime(ended.exit().at()));
-            detail.addProperty("containerID", SCHEME + ended.id());
-            json.add("terminated", detail);
+            case State.Ended ended -> {
+                detail.addProperty("exitCode", ended.exit().code());
+                detail.addProperty("reason", ended.reason());
+                boolean leftResult = ended.exit().success(); // the log is a fallback after a failure only
+                if ((leftResult || fallsBackToLogs())
+                        && !ended.exit().lastWords().isEmpty()) {
+                    detail.addProperty("message", ended.exit().lastWords());
+                }
+                detail.addProperty("startedAt", formatTime(ended.startedAt()));
+                detail.addProperty("finishedAt", formatTime(ended.exit().at()));
+                detail.addProperty("containerID", SCHEME + ended.id());
+                json.add("terminated", detail);
+            }
         }
         return json;
     }

@@ -240,7 +240,7 @@ public final class PodWorker {
             return;
         }
         var left = Duration.between(node.scheduler().now(), seenAt.plusSeconds(seconds));
-        if (left.isNegative() || left.isZero()) {
+        if (!left.isPositive()) {
             ended = Optional.of(new PodStatus.End("Failed", "DeadlineExceeded", "the pod was active for too long"));
         } else {
             wake(now + left.toNanos());

@@ -68,7 +68,7 @@ public final class RefusedEdits {
             long own = before.pods().stream()
                     .filter(before.children()::containsKey)
                     .count();
-            long victims = Math.min(before.pods().size(), Math.max(1, Math.min(own, MOST_PODS)));
+            long victims = Math.min(before.pods().size(), Math.clamp(own, 1, MOST_PODS));
             for (String kind : kinds) {
                 for (int pod = 0; pod < victims; pod++) {
                     int victim = pod;

@@ -1,6 +1,5 @@
 package io.operatorlib.testing.chaos;
 
-import com.google.common.collect.ImmutableBiMap;
 import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.CrashPoint;
 import io.operatorlib.testing.Sim;
@@ -9,6 +8,7 @@ import io.operatorlib.testing.SimProcess;
 import io.operatorlib.testing.chaos.Fault.Kind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -22,14 +22,14 @@ final class BuiltInFaults {
     static final String WATCHES_LATE = "watches late";
     static final String EVENTS_SKIPPED = "events skipped";
 
-    /** What stored schedules and {@link ChaosReport#times} call the faults that were renamed, most of them after crash-test's. */
-    static final ImmutableBiMap<String, String> FORMER_NAMES = ImmutableBiMap.of(
-            "reply-lost", "replies lost",
-            "conflict", "conflicts",
-            "server-error", "internal errors",
-            "stale-watch", "watches silent",
-            "stale-restart", "back in time",
-            "crashes at writes", "harmed at some of its effects");
+    /** The names of faults that were renamed, by the former names that schedule files may still have. */
+    static final Map<String, String> RENAMED = Map.of(
+            "replies lost", "reply-lost",
+            "conflicts", "conflict",
+            "internal errors", "server-error",
+            "watches silent", "stale-watch",
+            "back in time", "stale-restart",
+            "harmed at some of its effects", "crashes at writes");
 
     /** How many revisions a stale API server is behind at most: as many as an edit and all its consequences make. */
     private static final int STALE_REVISIONS = 60;

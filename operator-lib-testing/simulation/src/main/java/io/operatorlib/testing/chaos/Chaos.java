@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -371,11 +372,14 @@ public final class Chaos {
 
     private static Optional<Schedule> storedSchedule(ChaosScenario<?> scenario) {
         var file = System.getProperty(SCHEDULE, "");
+        if (file.isEmpty()) {
+            return Optional.empty();
+        }
+        // the scenario may give a former name to a fault or an edit of its own
+        var renamed = new HashMap<>(BuiltInFaults.RENAMED);
+        renamed.keySet().removeAll(scenario.faultsAndEdits().keySet());
         try {
-            return file.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(Schedule.parse(Files.readString(Path.of(file)))
-                            .rename(scenario.formerNames().inverse()));
+            return Optional.of(Schedule.parse(Files.readString(Path.of(file))).rename(renamed));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the schedule of -D" + SCHEDULE + "=" + file, e);
         }
@@ -406,10 +410,7 @@ public final class Chaos {
         for (var one : all) {
             coverage.add(one.result().coverage());
             simulated.add(one.result().simulated());
-            one.schedule()
-                    .rename(scenario.formerNames())
-                    .steps()
-                    .forEach(step -> times.merge(step.name(), 1, Integer::sum));
+            one.schedule().steps().forEach(step -> times.merge(step.name(), 1, Integer::sum));
         }
         var report = new ChaosReport(
                 scenario.name(),

@@ -12,8 +12,7 @@ import java.util.stream.Collectors;
  *
  * @param scenario the scenario's name
  * @param seeds how many seeds were run
- * @param times how often each fault and each edit was planned. A fault with two names has the one that
- *     schedules store
+ * @param times how often each fault and each edit was planned, by its name
  * @param table fault coverage: how often each fault was injected, and how often the operator attempted which kind of write
  *     during which fault or edit. Its first line has the sums of planned and injected faults, and its last line says
  *     what was not checked
@@ -47,12 +46,7 @@ public record ChaosReport(
     public String line() {
         double seconds = Math.max(1, realTime.toMillis()) / 1e3;
         double hours = simulated.toSeconds() / 3600.0;
-        var planned = new TreeMap<>(times);
-        BuiltInFaults.FORMER_NAMES.forEach((name, former) -> {
-            if (times.containsKey(former) && !times.containsKey(name)) {
-                planned.put(name, planned.remove(former));
-            }
-        });
+
         return String.format(
                 "%-34s %5d seeds, 0 failures, each at least %d simulated minutes; %.1f simulated hours in %.1f s"
                         + " (%.1f hours a second on %d cores); %s; %s%s",
@@ -64,7 +58,7 @@ public record ChaosReport(
                 hours / seconds,
                 Runtime.getRuntime().availableProcessors(),
                 table.lines().findFirst().orElse(""),
-                planned,
+                new TreeMap<>(times),
                 table.lines()
                         .filter(row -> row.startsWith(NOT_CHECKED))
                         .map(row -> "; " + row)

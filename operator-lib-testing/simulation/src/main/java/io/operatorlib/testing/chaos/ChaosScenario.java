@@ -1,8 +1,5 @@
 package io.operatorlib.testing.chaos;
 
-import com.google.common.collect.BiMap;
-import com.google.common.collect.Lists;
-import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
@@ -19,7 +16,6 @@ import io.operatorlib.testing.internal.upgrade.UpgradeRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -539,24 +535,8 @@ public final class ChaosScenario<W> {
         return parts.setup();
     }
 
-    /** A built-in fault keeps its former name if a fault or an edit of the user has the current one. */
     List<Fault<W>> faults() {
-        var later = new HashSet<>(editNames());
-        var faults = new ArrayList<Fault<W>>();
-        for (var fault : Lists.reverse(parts.faults())) {
-            String name = later.add(fault.name())
-                    ? fault.name()
-                    : BuiltInFaults.FORMER_NAMES.getOrDefault(fault.name(), fault.name());
-            faults.add(
-                    0, new Fault<>(name, fault.kind(), fault.lasting(), fault.destroys(), fault.never(), fault.harm()));
-        }
-        return faults;
-    }
-
-    /** The former names of its faults by the current ones, apart from those that are still in use. */
-    BiMap<String, String> formerNames() {
-        var used = faultsAndEdits().keySet();
-        return Maps.filterValues(BuiltInFaults.FORMER_NAMES, former -> !used.contains(former));
+        return parts.faults();
     }
 
     List<String> editNames() {

@@ -63,15 +63,36 @@ class ReportsTest {
 
     @Test
     void aScheduleMayNameAFaultByItsFormerName(@TempDir Path folder) throws IOException {
-        useSchedule(folder, "10 5 1 conflicts\n20 5 1 conflict");
+        useSchedule(folder, """
+                10.000 5.000 1 conflicts
+                20.000 5.000 1 conflict
+                30.000 5.000 1 replies lost
+                40.000 5.000 1 internal errors
+                50.000 5.000 1 watches silent
+                60.000 5.000 1 back in time
+                70.000 5.000 1 harmed at some of its effects""");
         var scenario = BuggyOperator.SOUND.scenario();
-        var report = Chaos.of(1).play(scenario);
-        assertThat(report.times()).isEqualTo(Map.of("conflicts", 2));
-        assertThat(report.line() + report.table()).contains("{conflict=2}").doesNotContain("conflicts");
+        assertThat(Chaos.of(1).play(scenario).times())
+                .isEqualTo(Map.of(
+                        "conflict",
+                        2,
+                        "reply-lost",
+                        1,
+                        "server-error",
+                        1,
+                        "stale-watch",
+                        1,
+                        "stale-restart",
+                        1,
+                        "crashes at writes",
+                        1));
 
-        assertThat(Chaos.of(1).play(scenario.edit("conflict", _ -> {})).times())
+        assertThat(Chaos.of(1).play(scenario.edit("conflicts", _ -> {})).times())
                 .as("the user's edit keeps its name")
-                .isEqualTo(Map.of("conflicts", 1, "conflict", 1));
+                .containsEntry("conflicts", 1)
+                .containsEntry("conflict", 1);
+        assertThatThrownBy(() -> Chaos.of(1).play(scenario.edit("conflict", _ -> {})))
+                .hasMessageContaining("two faults or edits named \"conflict\"");
     }
 
     @Test

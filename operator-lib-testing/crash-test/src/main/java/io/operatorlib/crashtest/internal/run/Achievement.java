@@ -2,7 +2,6 @@ package io.operatorlib.crashtest.internal.run;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.crashtest.internal.scenario.CannotTestException;
-import io.operatorlib.crashtest.internal.scenario.FaultKind;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.schema.DefaultStatus;
@@ -20,9 +19,18 @@ import java.util.stream.Collectors;
  * Looks in a fault-free run for evidence that the operator has achieved nothing. Used by one thread, and only for a
  * scenario that does not require {@link StepProofs}.
  *
- * <p><b>Guarantees.</b> The evidence must hold in every step but deletions. A wait or a check in such a step, or a
- * child with a new status that names no error, counts as success: an operator may do all its work and then fail to reach a simulated
- * container.
+ * <p>A <em>working step</em> is one that is not a deletion. The first rule that fits decides about it:
+ *
+ * <ol>
+ *   <li>The operator works if any working step has a wait. A check does not count, because it may concern only what the
+ *       operator does before it throws.
+ *   <li>There is no evidence if it has written a child, and a new status that names no error. An operator may do all its
+ *       work, and then fail to reach a simulated container.
+ *   <li>It is evidence if its reconciles keep failing.
+ *   <li>It is evidence if it has only added a finalizer, although its CRD declares a status.
+ * </ol>
+ *
+ * <p><b>Guarantees.</b> One working step in which the operator acts and leaves no evidence is enough to pass.
  */
 final class Achievement {
     /** What the Java Operator SDK, controller-runtime and kopf log for a failed reconcile, and its frame in Java and Python. */
@@ -30,10 +38,7 @@ final class Achievement {
             "rror during event processing|Reconciler error|failed with an exception|at \\S+\\.reconcile\\(|, in reconcile$");
 
     private static final Pattern EXCEPTION = Pattern.compile("^(Caused by: )?[\\w.$]+(Exception|Error)(:|$)");
-    private static final Pattern DEFECT = Pattern.compile(
-            "NullPointerException|ClassCastException|NoSuchMethodError|NoClassDefFoundError|nil pointer");
-    private static final Pattern UNREACHABLE = Pattern.compile(
-            "(?i)ConnectException|UnknownHost|UnresolvedAddress|connection refused|not connect|no such host|timed out|i/o timeout");
+
     private static final Pattern ERROR_IN_STATUS =
             Pattern.compile("\\wException|(?i::\"error|error(message)?\":\"[^\"])");
 
@@ -46,9 +51,6 @@ final class Achievement {
     private final ClusterView view;
     private final Traffic traffic;
 
-    /** Whether evidence counts that a working operator can leave too. User actions opt in to that, so existing tests stay green. */
-    private final boolean strict;
-
     private boolean works;
     private String evidence = "";
 
@@ -58,12 +60,8 @@ final class Achievement {
         this.testbed = testbed;
         this.supervisor = supervisor;
         this.view = view;
-        this.strict = scenario.faults().stream().anyMatch(FaultKind::isUserAction);
-        // a check may concern only what the operator does before it throws
         this.works = scenario.steps().stream()
-                .anyMatch(step -> !step.deletes()
-                        && (!step.waits().isEmpty()
-                                || (!strict && !step.checks().isEmpty())));
+                .anyMatch(step -> !step.deletes() && !step.waits().isEmpty());
     }
 
     /**
@@ -87,10 +85,10 @@ final class Achievement {
     }
 
     private String findEvidence() throws IOException, InterruptedException {
-        if (mayHaveWorked()) {
+        if (hasWrittenChildAndStatus()) {
             return "";
         }
-        if (keepsFailing() && !mayHaveWorked()) {
+        if (keepsFailing() && !hasWrittenChildAndStatus()) {
             return "its reconciles keep failing. "
                     + traffic.activity("").refused().stream()
                             .map(request -> "Always refused: " + request + ". ")
@@ -99,13 +97,12 @@ final class Achievement {
                             .reduce((_, later) -> later)
                             .orElse("The operator's log has the error, if it has a logging backend.");
         }
-        return strict && onlyAddsFinalizers()
+        return onlyAddsFinalizers()
                 ? "it added a finalizer, but wrote no other object, and not the status that its CRD declares."
                 : "";
     }
 
-    /** Whether it has written a child, and then reported a status, or may only have failed to reach a simulated container. */
-    private boolean mayHaveWorked() throws IOException {
+    private boolean hasWrittenChildAndStatus() {
         Set<String> written = traffic.accepted().stream()
                 .filter(write -> write.step() > 0)
                 .map(write -> write.resource().replaceFirst("/.*", ""))
@@ -113,11 +110,7 @@ final class Achievement {
         if (written.size() < 2 && traffic.activity("").created().stream().noneMatch(write -> write.step() > 0)) {
             return false;
         }
-        boolean hasPods = written.stream().anyMatch(kind -> kind.matches("deployments|statefulsets|daemonsets|pods"));
-        return reportsStatus()
-                || (!strict
-                        && findLines(DEFECT).isEmpty()
-                        && (hasPods || !findLines(UNREACHABLE).isEmpty()));
+        return reportsStatus();
     }
 
     private boolean reportsStatus() {

@@ -62,7 +62,7 @@ class FalseGreenIT {
 
     @Test
     @Slow
-    void anOperatorThatOnlyAddsAFinalizerIsQuestionedOnlyWithUserActions() throws IOException {
+    void anOperatorThatOnlyAddsAFinalizerIsQuestioned() throws IOException {
         Path scenario = Files.writeString(
                 ExampleRun.copy(folder, "tiny/guard.yaml"),
                 "{command: [python3, tiny.py, guard], setup: [crd.yaml], faults: [killed-after], steps: [apply: gadget-1.yaml]}");
@@ -70,8 +70,7 @@ class FalseGreenIT {
         String withStatus = "type: object, properties: {status: {type: object, properties: {phase: {type: string}}}},";
         Files.writeString(crd, Files.readString(crd).replace("type: object,", withStatus));
 
-        ExampleRun.of(scenario, List.of()).ends(0, "No wrong state");
-        ExampleRun.of(scenario, List.of("--user-actions")).ends(2, "achieved nothing", "added a finalizer");
+        ExampleRun.of(scenario, List.of()).ends(2, "achieved nothing", "added a finalizer");
     }
 
     @Test

@@ -30,6 +30,7 @@ import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.LoggedRequest;
 import io.operatorlib.testing.apiserver.RoleUse;
 import io.operatorlib.testing.apiserver.ServedKind;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.internal.EscalationCheck;
 import io.operatorlib.testing.internal.Manifests;
 import io.operatorlib.testing.internal.SecondEdits;
@@ -568,6 +569,6 @@ public final class SimCluster {
     }
 
     private static JsonObject object(String json) {
-        return io.operatorlib.testing.apiserver.internal.Json.parseReply(json);
+        return JsonValues.parseReply(json);
     }
 }

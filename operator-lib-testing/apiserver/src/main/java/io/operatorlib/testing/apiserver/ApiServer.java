@@ -2,12 +2,12 @@ package io.operatorlib.testing.apiserver;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.admission.AdmissionWebhook;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
-import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.kinds.Discovery;
 import io.operatorlib.testing.apiserver.internal.kinds.Kinds;
@@ -241,7 +241,7 @@ public final class ApiServer {
             JsonObject pod = verbs.reads()
                     .find(kind(call), call.namespace(), call.name())
                     .json();
-            if (Json.string(Json.object(pod, "spec"), "nodeName").isEmpty()) {
+            if (Json.text(pod, "spec", "nodeName").isEmpty()) {
                 throw ApiError.badRequest("pod " + call.name() + " does not have a host assigned");
             }
             PodConnections serving = connections;

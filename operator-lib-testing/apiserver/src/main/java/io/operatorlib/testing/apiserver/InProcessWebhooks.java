@@ -3,12 +3,13 @@ package io.operatorlib.testing.apiserver;
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.admission.AdmissionWebhook;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.internal.webhook.AdmissionPhase;
 import io.operatorlib.internal.webhook.AdmissionReviews;
 import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.spi.KubeApi;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -36,14 +37,14 @@ final class InProcessWebhooks implements Webhooks {
         for (AdmissionPhase phase : AdmissionPhase.values()) {
             String url = "https://in-process.invalid/" + name + phase.path();
             answer(url, review -> reviews.answer(phase, review));
-            JsonObject configuration = rules.configuration(phase, Json.with(new JsonObject(), "url", url));
+            JsonObject configuration = rules.configuration(phase, JsonValues.with(new JsonObject(), "url", url));
             new KubeClient(admin).apply(phase.kind(), new ResourceKey("", name), configuration, "test", true);
         }
     }
 
     @Override
     public String ask(JsonObject clientConfig, String review) throws IOException {
-        UnaryOperator<String> installed = byUrl.get(Json.string(clientConfig, "url"));
+        UnaryOperator<String> installed = byUrl.get(Json.text(clientConfig, "url"));
         return installed == null ? others.ask(clientConfig, review) : installed.apply(review);
     }
 }

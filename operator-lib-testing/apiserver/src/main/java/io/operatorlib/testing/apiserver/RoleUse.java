@@ -1,7 +1,7 @@
 package io.operatorlib.testing.apiserver;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.store.Store;
 import io.operatorlib.testing.apiserver.internal.store.Stored;
@@ -112,9 +112,9 @@ public final class RoleUse {
     private List<JsonObject> grants() {
         var grants = new ArrayList<JsonObject>();
         for (JsonObject rule : rbac.rules(alone)) {
-            for (String group : Json.strings(rule, "apiGroups")) {
-                for (String resource : Json.strings(rule, "resources")) {
-                    for (String verb : Json.strings(rule, "verbs")) {
+            for (String group : JsonValues.strings(rule, "apiGroups")) {
+                for (String resource : JsonValues.strings(rule, "resources")) {
+                    for (String verb : JsonValues.strings(rule, "verbs")) {
                         grants.add(grant(rule, verb, group, resource));
                     }
                 }
@@ -124,18 +124,18 @@ public final class RoleUse {
     }
 
     private static JsonObject grant(JsonObject rule, String verb, String group, String resource) {
-        JsonObject grant = Json.shallow(rule);
-        grant.add("verbs", Json.arrayOf(List.of(verb)));
-        grant.add("apiGroups", Json.arrayOf(List.of(group)));
-        grant.add("resources", Json.arrayOf(List.of(resource)));
+        JsonObject grant = JsonValues.shallow(rule);
+        grant.add("verbs", JsonValues.arrayOf(List.of(verb)));
+        grant.add("apiGroups", JsonValues.arrayOf(List.of(group)));
+        grant.add("resources", JsonValues.arrayOf(List.of(resource)));
         return grant;
     }
 
     private static String words(JsonObject grant) {
-        String group = Json.strings(grant, "apiGroups").get(0);
-        String names = String.join(",", Json.strings(grant, "resourceNames"));
-        return Json.strings(grant, "verbs").get(0) + " "
-                + Json.strings(grant, "resources").get(0) + (group.isEmpty() ? "" : "." + group)
+        String group = JsonValues.strings(grant, "apiGroups").get(0);
+        String names = String.join(",", JsonValues.strings(grant, "resourceNames"));
+        return JsonValues.strings(grant, "verbs").get(0) + " "
+                + JsonValues.strings(grant, "resources").get(0) + (group.isEmpty() ? "" : "." + group)
                 + (names.isEmpty() ? "" : " " + names);
     }
 }

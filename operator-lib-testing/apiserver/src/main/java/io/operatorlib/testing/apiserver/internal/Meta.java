@@ -3,6 +3,7 @@ package io.operatorlib.testing.apiserver.internal;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.json.Json;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,23 +16,23 @@ public final class Meta {
     }
 
     public static String name(JsonObject object) {
-        return Json.string(of(object), "name");
+        return Json.text(of(object), "name");
     }
 
     public static String namespace(JsonObject object) {
-        return Json.string(of(object), "namespace");
+        return Json.text(of(object), "namespace");
     }
 
     public static String uid(JsonObject object) {
-        return Json.string(of(object), "uid");
+        return Json.text(of(object), "uid");
     }
 
     public static String resourceVersion(JsonObject object) {
-        return Json.string(of(object), "resourceVersion");
+        return Json.text(of(object), "resourceVersion");
     }
 
     public static List<String> finalizers(JsonObject object) {
-        return Json.strings(of(object), "finalizers");
+        return JsonValues.strings(of(object), "finalizers");
     }
 
     public static boolean terminating(JsonObject object) {
@@ -39,12 +40,12 @@ public final class Meta {
     }
 
     public static long generation(JsonObject object) {
-        Long generation = Json.integer(of(object), "generation");
+        Long generation = JsonValues.integer(of(object), "generation");
         return generation == null ? 0 : generation;
     }
 
     public static JsonObject with(JsonObject object, String name, @Nullable JsonElement value) {
-        return Json.with(object, "metadata", Json.with(of(object), name, value));
+        return JsonValues.with(object, "metadata", JsonValues.with(of(object), name, value));
     }
 
     public static JsonObject with(JsonObject object, String name, String value) {
@@ -57,7 +58,7 @@ public final class Meta {
 
     /** Copies metadata that an update cannot change from the old object. */
     public static JsonObject kept(JsonObject wanted, JsonObject before) {
-        JsonObject meta = Json.shallow(Meta.of(wanted));
+        JsonObject meta = JsonValues.shallow(Meta.of(wanted));
         JsonObject old = Meta.of(before);
         keep(meta, old, "uid", true);
         put(meta, "creationTimestamp", old.get("creationTimestamp"));
@@ -72,7 +73,7 @@ public final class Meta {
         if (!meta.has("namespace")) {
             put(meta, "namespace", old.get("namespace"));
         }
-        return Json.with(wanted, "metadata", meta);
+        return JsonValues.with(wanted, "metadata", meta);
     }
 
     private static void keep(JsonObject meta, JsonObject old, String name, boolean always) {

@@ -38,7 +38,6 @@ final class Achievement {
             "rror during event processing|Reconciler error|failed with an exception|at \\S+\\.reconcile\\(|, in reconcile$");
 
     private static final Pattern EXCEPTION = Pattern.compile("^(Caused by: )?[\\w.$]+(Exception|Error)(:|$)");
-
     private static final Pattern ERROR_IN_STATUS =
             Pattern.compile("\\wException|(?i::\"error|error(message)?\":\"[^\"])");
 

@@ -6,7 +6,7 @@ import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -79,7 +79,7 @@ final class StaleReads {
         query.put("resourceVersionMatch", "Exact");
         try (var reply = server.send(new ApiRequest(
                 ApiRequest.Method.GET, request.path(), query, "", "", request.deadline(), request.notAfter()))) {
-            return reply.ok() ? Optional.of(Json.parseReply(reply.text())) : Optional.empty();
+            return reply.ok() ? Optional.of(JsonValues.parseReply(reply.text())) : Optional.empty();
         }
     }
 

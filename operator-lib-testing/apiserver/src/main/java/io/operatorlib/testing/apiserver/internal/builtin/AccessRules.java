@@ -1,7 +1,8 @@
 package io.operatorlib.testing.apiserver.internal.builtin;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Causes;
 import io.operatorlib.testing.apiserver.internal.schema.Checks;
 import io.operatorlib.testing.apiserver.internal.schema.GoStructs;
@@ -20,13 +21,13 @@ final class AccessRules {
         for (int i = 0; i < rules.size(); i++) {
             JsonObject rule = rules.get(i);
             Path at = Path.of("rules").index(i);
-            if (Json.array(rule, "verbs").isEmpty()) {
+            if (JsonValues.array(rule, "verbs").isEmpty()) {
                 checks.required(at.child("verbs"), "");
             }
-            boolean urls = !Json.array(rule, "nonResourceURLs").isEmpty();
-            boolean resources = !Json.array(rule, "apiGroups").isEmpty()
-                    || !Json.array(rule, "resources").isEmpty()
-                    || !Json.array(rule, "resourceNames").isEmpty();
+            boolean urls = !JsonValues.array(rule, "nonResourceURLs").isEmpty();
+            boolean resources = !JsonValues.array(rule, "apiGroups").isEmpty()
+                    || !JsonValues.array(rule, "resources").isEmpty()
+                    || !JsonValues.array(rule, "resourceNames").isEmpty();
             if (urls && namespaced) {
                 checks.invalid(
                         at.child("nonResourceURLs"),
@@ -38,10 +39,10 @@ final class AccessRules {
                         rule.get("nonResourceURLs"),
                         "rules cannot apply to both regular resources and non-resource URLs");
             } else if (!urls) {
-                if (Json.array(rule, "apiGroups").isEmpty()) {
+                if (JsonValues.array(rule, "apiGroups").isEmpty()) {
                     checks.required(at.child("apiGroups"), "resource rules must supply at least one api group");
                 }
-                if (Json.array(rule, "resources").isEmpty()) {
+                if (JsonValues.array(rule, "resources").isEmpty()) {
                     checks.required(at.child("resources"), "resource rules must supply at least one resource");
                 }
             }
@@ -51,14 +52,14 @@ final class AccessRules {
     static void binding(Checks checks, JsonObject binding, boolean namespaced) {
         JsonObject role = Json.object(binding, "roleRef");
         Path at = Path.of("roleRef");
-        String group = Json.string(role, "apiGroup");
+        String group = Json.text(role, "apiGroup");
         if (!role.isEmpty() && !group.equals(RBAC)) {
             checks.supported(group, at.child("apiGroup"), List.of(RBAC));
         }
         List<String> kinds = namespaced ? List.of("Role", "ClusterRole") : List.of("ClusterRole");
-        checks.supported(Json.string(role, "kind"), at.child("kind"), kinds);
+        checks.supported(Json.text(role, "kind"), at.child("kind"), kinds);
         if (checks.present(role, "name", at)) {
-            String name = Json.string(role, "name");
+            String name = Json.text(role, "name");
             checks.invalid(at.child("name"), name, Names.pathSegment(name));
         }
         List<JsonObject> subjects = Json.objects(binding, "subjects");
@@ -69,10 +70,10 @@ final class AccessRules {
 
     private static void subject(Checks checks, JsonObject subject, Path at, boolean namespaced) {
         checks.present(subject, "name", at);
-        String kind = Json.string(subject, "kind");
+        String kind = Json.text(subject, "kind");
         checks.supported(kind, at.child("kind"), List.of("ServiceAccount", "User", "Group"));
         if (kind.equals("ServiceAccount")) {
-            String name = Json.string(subject, "name");
+            String name = Json.text(subject, "name");
             if (!name.isEmpty()) {
                 checks.invalid(at.child("name"), name, Names.subdomain(name));
             }

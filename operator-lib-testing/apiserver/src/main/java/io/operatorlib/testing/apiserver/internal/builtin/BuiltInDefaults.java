@@ -4,7 +4,8 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -61,7 +62,7 @@ final class BuiltInDefaults {
     }
 
     private static void addIfAbsent(JsonObject object, String name, String json) {
-        if (!Json.has(object, name)) {
+        if (!JsonValues.has(object, name)) {
             object.add(name, JsonParser.parseString(json));
         }
     }
@@ -94,10 +95,10 @@ final class BuiltInDefaults {
     }
 
     private static void autoscaler(JsonObject autoscaler, JsonObject spec) {
-        if (!Json.string(autoscaler, "apiVersion").equals("autoscaling/v2")) {
+        if (!Json.text(autoscaler, "apiVersion").equals("autoscaling/v2")) {
             return;
         }
-        if (Json.array(spec, "metrics").isEmpty()) {
+        if (JsonValues.array(spec, "metrics").isEmpty()) {
             spec.add("metrics", JsonParser.parseString("""
                     [{"type": "Resource", "resource":
                       {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 80}}}]"""));
@@ -118,23 +119,23 @@ final class BuiltInDefaults {
     }
 
     private static void devices(JsonObject claim) {
-        for (JsonObject request : Json.objects(Json.object(claim, "devices"), "requests")) {
+        for (JsonObject request : Json.objects(claim, "devices", "requests")) {
             var wanted = new ArrayList<>(Json.objects(request, "firstAvailable"));
             if (request.get("exactly") instanceof JsonObject exactly) {
                 wanted.add(exactly);
             }
             wanted.stream()
-                    .filter(each -> Json.string(each, "allocationMode").equals("ExactCount"))
+                    .filter(each -> Json.text(each, "allocationMode").equals("ExactCount"))
                     .forEach(each -> addIfAbsent(each, "count", "1"));
         }
     }
 
     private static void rolling(JsonObject strategy, String rollingUpdate) {
-        if (Json.string(strategy, "type").equals("RollingUpdate")) {
+        if (Json.text(strategy, "type").equals("RollingUpdate")) {
             addIfAbsent(strategy, "rollingUpdate", "{}");
             JsonObject given = Json.object(strategy, "rollingUpdate");
             JsonParser.parseString(rollingUpdate).getAsJsonObject().asMap().forEach((name, value) -> {
-                if (!Json.has(given, name)) {
+                if (!JsonValues.has(given, name)) {
                     given.add(name, value);
                 }
             });
@@ -153,7 +154,7 @@ final class BuiltInDefaults {
 
     private static void job(JsonObject spec) {
         template(spec);
-        if (!Json.has(spec, "completions") && !Json.has(spec, "parallelism")) {
+        if (!JsonValues.has(spec, "completions") && !JsonValues.has(spec, "parallelism")) {
             spec.addProperty("completions", 1);
         }
         addIfAbsent(spec, "parallelism", "1");
@@ -166,16 +167,16 @@ final class BuiltInDefaults {
     }
 
     private static void service(JsonObject spec) {
-        String type = Json.string(spec, "type");
-        if (Json.string(spec, "sessionAffinity").equals("ClientIP")) {
+        String type = Json.text(spec, "type");
+        if (Json.text(spec, "sessionAffinity").equals("ClientIP")) {
             addIfAbsent(spec, "sessionAffinityConfig", "{\"clientIP\":{\"timeoutSeconds\":10800}}");
         }
-        if (Json.string(spec, "sessionAffinity").equals("None")) {
+        if (Json.text(spec, "sessionAffinity").equals("None")) {
             spec.remove("sessionAffinityConfig");
         }
         for (JsonObject port : Json.objects(spec, "ports")) {
             JsonElement target = port.get("targetPort");
-            if (Json.isNull(target) || (!Json.isString(target) && target.getAsInt() == 0)) {
+            if (JsonValues.isNull(target) || (!JsonValues.isString(target) && target.getAsInt() == 0)) {
                 port.add("targetPort", port.get("port"));
             }
         }
@@ -197,7 +198,7 @@ final class BuiltInDefaults {
         if (secret.get("stringData") instanceof JsonObject texts) {
             JsonObject data = Json.object(secret, "data");
             for (String key : texts.keySet()) {
-                byte[] bytes = Json.string(texts, key).getBytes(StandardCharsets.UTF_8);
+                byte[] bytes = Json.text(texts, key).getBytes(StandardCharsets.UTF_8);
                 data.addProperty(key, Base64.getEncoder().encodeToString(bytes));
             }
             secret.remove("stringData");
@@ -213,7 +214,7 @@ final class BuiltInDefaults {
             addIfAbsent(role, "apiGroup", "\"" + RBAC + "\"");
         }
         for (JsonObject subject : Json.objects(binding, "subjects")) {
-            String kind = Json.string(subject, "kind");
+            String kind = Json.text(subject, "kind");
             if (kind.equals("User") || kind.equals("Group")) {
                 addIfAbsent(subject, "apiGroup", "\"" + RBAC + "\"");
             }
@@ -222,10 +223,10 @@ final class BuiltInDefaults {
 
     private static void networkPolicy(JsonObject spec) {
         addIfAbsent(spec, "podSelector", "{}");
-        if (!Json.has(spec, "policyTypes")) {
+        if (!JsonValues.has(spec, "policyTypes")) {
             var types = new JsonArray();
             types.add("Ingress");
-            if (Json.has(spec, "egress")) {
+            if (JsonValues.has(spec, "egress")) {
                 types.add("Egress");
             }
             spec.add("policyTypes", types);
@@ -235,7 +236,7 @@ final class BuiltInDefaults {
     private static void namespace(JsonObject namespace, JsonObject spec) {
         JsonObject metadata = Json.object(namespace, "metadata");
         JsonObject labels = Json.object(metadata, "labels");
-        String name = Json.string(metadata, "name");
+        String name = Json.text(metadata, "name");
         if (!name.isEmpty()) {
             labels.addProperty("kubernetes.io/metadata.name", name);
             metadata.add("labels", labels);
@@ -245,7 +246,7 @@ final class BuiltInDefaults {
 
     private static void definition(JsonObject spec) {
         JsonObject names = Json.object(spec, "names");
-        String kind = Json.string(names, "kind");
+        String kind = Json.text(names, "kind");
         if (!kind.isEmpty()) {
             addIfAbsent(names, "singular", "\"" + kind.toLowerCase(Locale.ROOT) + "\"");
             addIfAbsent(names, "listKind", "\"" + kind + "List\"");
@@ -292,7 +293,7 @@ final class BuiltInDefaults {
             case "HorizontalPodAutoscaler" ->
                 status(
                         object,
-                        Json.string(object, "apiVersion").equals("autoscaling/v2")
+                        Json.text(object, "apiVersion").equals("autoscaling/v2")
                                 ? "{\"desiredReplicas\":0,\"currentMetrics\":null}"
                                 : "{\"currentReplicas\":0,\"desiredReplicas\":0}");
             case "StatefulSet" -> status(object, "{\"replicas\":0,\"availableReplicas\":0}");
@@ -314,7 +315,7 @@ final class BuiltInDefaults {
             case "VolumeAttributesClass" -> protect(object, "vac");
             default -> {}
         }
-        if (kind.equals("Service") && !Json.string(spec, "type").equals("ExternalName")) {
+        if (kind.equals("Service") && !Json.text(spec, "type").equals("ExternalName")) {
             addIfAbsent(spec, "ipFamilies", "[\"IPv4\"]");
             addIfAbsent(spec, "ipFamilyPolicy", "\"SingleStack\"");
         }
@@ -327,9 +328,9 @@ final class BuiltInDefaults {
     /** Adds the finalizer that keeps a volume while it is in use. */
     private static void protect(JsonObject object, String what) {
         JsonObject metadata = Json.object(object, "metadata");
-        JsonArray finalizers = Json.array(metadata, "finalizers");
+        JsonArray finalizers = JsonValues.array(metadata, "finalizers");
         String finalizer = "kubernetes.io/" + what + "-protection";
-        if (!Json.strings(metadata, "finalizers").contains(finalizer)) {
+        if (!JsonValues.strings(metadata, "finalizers").contains(finalizer)) {
             finalizers.add(finalizer);
             metadata.add("finalizers", finalizers);
         }

@@ -1,7 +1,8 @@
 package io.operatorlib.testing.apiserver.internal.builtin;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import io.operatorlib.testing.apiserver.internal.schema.Decoded;
 import io.operatorlib.testing.apiserver.internal.schema.Defaults;
@@ -160,7 +161,7 @@ public final class BuiltInRules implements KindRules {
 
     /** Kinds of the core group accept only standard or fully qualified finalizers. */
     private void finalizers(List<Cause> causes, JsonObject object) {
-        List<String> finalizers = Json.strings(object, "finalizers");
+        List<String> finalizers = JsonValues.strings(object, "finalizers");
         for (int i = 0; i < finalizers.size() && group.isEmpty(); i++) {
             String finalizer = finalizers.get(i);
             boolean standard =

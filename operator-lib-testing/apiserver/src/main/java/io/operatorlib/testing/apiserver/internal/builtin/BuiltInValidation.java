@@ -2,7 +2,8 @@ package io.operatorlib.testing.apiserver.internal.builtin;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.custom.DefinitionRules;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import io.operatorlib.testing.apiserver.internal.schema.Causes;
@@ -44,8 +45,7 @@ public final class BuiltInValidation {
                 checks -> WorkloadRules.check(checks, kind, spec);
             case "ReplicationController" -> checks -> replicationController(checks, spec);
             case "Job" -> checks -> WorkloadRules.job(checks, spec, SPEC);
-            case "CronJob" ->
-                checks -> WorkloadRules.cronJob(checks, Json.string(Json.object(object, "metadata"), "name"), spec);
+            case "CronJob" -> checks -> WorkloadRules.cronJob(checks, Json.text(object, "metadata", "name"), spec);
             case "Service" -> checks -> ServiceRules.check(checks, spec);
             case "Endpoints" -> checks -> ServiceRules.endpoints(checks, object);
             case "EndpointSlice" -> checks -> ServiceRules.slice(checks, object);
@@ -135,7 +135,7 @@ public final class BuiltInValidation {
     }
 
     private static void lease(Checks checks, JsonObject spec) {
-        Long duration = Json.integer(spec, "leaseDurationSeconds");
+        Long duration = JsonValues.integer(spec, "leaseDurationSeconds");
         if (duration != null && duration <= 0) {
             checks.invalid(
                     SPEC.child("leaseDurationSeconds"), spec.get("leaseDurationSeconds"), "must be greater than 0");
@@ -151,7 +151,7 @@ public final class BuiltInValidation {
                 networkRule(checks, rules.get(i), SPEC.child(direction).index(i));
             }
         }
-        List<String> types = Json.strings(spec, "policyTypes");
+        List<String> types = JsonValues.strings(spec, "policyTypes");
         for (int i = 0; i < types.size(); i++) {
             checks.supported(types.get(i), SPEC.child("policyTypes").index(i), List.of("Ingress", "Egress"));
         }
@@ -178,7 +178,7 @@ public final class BuiltInValidation {
     }
 
     private static void priorityClass(Checks checks, JsonObject object) {
-        if (Json.integer(object, "value", 0) > HIGHEST_PRIORITY) {
+        if (Json.number(0, object, "value") > HIGHEST_PRIORITY) {
             checks.forbidden(
                     Path.of("value"), "maximum allowed value of a user defined priority is " + HIGHEST_PRIORITY);
         }

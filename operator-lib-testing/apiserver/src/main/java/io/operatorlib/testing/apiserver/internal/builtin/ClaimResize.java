@@ -2,7 +2,7 @@ package io.operatorlib.testing.apiserver.internal.builtin;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.schema.Quantities;
@@ -18,7 +18,7 @@ public final class ClaimResize {
     public static void check(JsonObject claim, JsonObject old, Function<String, Optional<JsonObject>> storageClasses) {
         if (size(claim).compareTo(size(old)) > 0
                 && storageClasses
-                        .apply(Json.string(Json.object(old, "spec"), "storageClassName"))
+                        .apply(Json.text(old, "spec", "storageClassName"))
                         .filter(found -> new JsonPrimitive(true).equals(found.get("allowVolumeExpansion")))
                         .isEmpty()) {
             throw ApiError.forbidden(
@@ -31,7 +31,7 @@ public final class ClaimResize {
     }
 
     private static BigDecimal size(JsonObject claim) {
-        return Quantities.parse(Json.string(Json.object(claim, "spec", "resources", "requests"), "storage"))
+        return Quantities.parse(Json.text(claim, "spec", "resources", "requests", "storage"))
                 .map(quantity -> quantity.value())
                 .orElse(BigDecimal.ZERO);
     }

@@ -1,7 +1,7 @@
 package io.operatorlib.testing.apiserver.internal.builtin;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.internal.schema.Causes;
 import io.operatorlib.testing.apiserver.internal.schema.Checks;
 import io.operatorlib.testing.apiserver.internal.schema.Names;
@@ -27,11 +27,11 @@ final class ConfigRules {
             if (binary.has(key)) {
                 checks.invalid(at, key, "duplicate of key present in binaryData");
             }
-            bytes += Json.string(data, key).getBytes(StandardCharsets.UTF_8).length;
+            bytes += Json.text(data, key).getBytes(StandardCharsets.UTF_8).length;
         }
         for (String key : binary.keySet()) {
             checks.invalid(Path.of("binaryData").key(key), key, Names.key(key));
-            bytes += Json.string(binary, key).length() * 3L / 4;
+            bytes += Json.text(binary, key).length() * 3L / 4;
         }
         if (bytes > MOST_BYTES) {
             checks.add(Causes.tooLong("", MOST_BYTES));
@@ -43,12 +43,12 @@ final class ConfigRules {
         long bytes = 0;
         for (String key : data.keySet()) {
             checks.invalid(Path.of("data").key(key), key, Names.key(key));
-            bytes += Json.string(data, key).length() * 3L / 4;
+            bytes += Json.text(data, key).length() * 3L / 4;
         }
         if (bytes > MOST_BYTES) {
             checks.add(Causes.tooLong("data", MOST_BYTES));
         }
-        switch (Json.string(secret, "type")) {
+        switch (Json.text(secret, "type")) {
             case "kubernetes.io/tls" -> keys(checks, data, List.of("tls.crt", "tls.key"));
             case "kubernetes.io/basic-auth" -> {
                 if (!data.has("username") && !data.has("password")) {
@@ -59,8 +59,7 @@ final class ConfigRules {
             case "kubernetes.io/dockerconfigjson" -> docker(checks, data);
             case "kubernetes.io/service-account-token" -> {
                 String annotation = "kubernetes.io/service-account.name";
-                if (Json.string(Json.object(secret, "metadata", "annotations"), annotation)
-                        .isEmpty()) {
+                if (Json.text(secret, "metadata", "annotations", annotation).isEmpty()) {
                     checks.required(Path.of("metadata").child("annotations").key(annotation), "");
                 }
             }
@@ -82,7 +81,7 @@ final class ConfigRules {
             checks.required(Path.of("data").key(key), "");
             return;
         }
-        String text = new String(Base64.getDecoder().decode(Json.string(data, key)), StandardCharsets.UTF_8).strip();
+        String text = new String(Base64.getDecoder().decode(Json.text(data, key)), StandardCharsets.UTF_8).strip();
         if (!text.startsWith("{")) {
             String problem = text.isEmpty()
                     ? "unexpected end of JSON input"
@@ -92,8 +91,8 @@ final class ConfigRules {
     }
 
     static void update(Checks checks, String kind, JsonObject object, JsonObject old) {
-        if (kind.equals("Secret") && !Json.string(object, "type").equals(Json.string(old, "type"))) {
-            checks.invalid(Path.of("type"), Json.string(object, "type"), "field is immutable");
+        if (kind.equals("Secret") && !Json.text(object, "type").equals(Json.text(old, "type"))) {
+            checks.invalid(Path.of("type"), Json.text(object, "type"), "field is immutable");
         }
         if (!Json.flag(old, "immutable")) {
             return;

@@ -3,7 +3,8 @@ package io.operatorlib.testing.apiserver.internal.builtin;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.cel.CelQuantity;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import io.operatorlib.testing.apiserver.internal.schema.Causes;
@@ -57,10 +58,10 @@ final class ContainerRules {
 
     private void names() {
         if (checks.present(container, "name", path)) {
-            String name = Json.string(container, "name");
+            String name = Json.text(container, "name");
             checks.invalid(path.child("name"), name, Names.label(name));
         }
-        String image = Json.string(container, "image");
+        String image = Json.text(container, "image");
         if (image.isEmpty()) {
             checks.required(path.child("image"), "");
         } else if (!image.strip().equals(image)) {
@@ -76,20 +77,20 @@ final class ContainerRules {
         for (int i = 0; i < ports.size(); i++) {
             JsonObject port = ports.get(i);
             Path at = path.child("ports").index(i);
-            String name = Json.string(port, "name");
+            String name = Json.text(port, "name");
             if (!name.isEmpty()) {
                 checks.invalid(at.child("name"), name, Names.port(name));
                 checks.unique(names, name, at.child("name"));
             }
-            if (Json.integer(port, "containerPort", 0) == 0) {
+            if (Json.number(0, port, "containerPort") == 0) {
                 checks.required(at.child("containerPort"), "");
             } else {
                 checks.port(port.get("containerPort"), at.child("containerPort"));
             }
-            long hostPort = Json.integer(port, "hostPort", 0);
+            long hostPort = Json.number(0, port, "hostPort");
             if (hostPort != 0) {
                 checks.port(port.get("hostPort"), at.child("hostPort"));
-                if (hostNetwork && hostPort != Json.integer(port, "containerPort", 0)) {
+                if (hostNetwork && hostPort != Json.number(0, port, "containerPort")) {
                     checks.invalid(
                             at.child("hostPort"),
                             port.get("hostPort"),
@@ -105,7 +106,7 @@ final class ContainerRules {
         for (int i = 0; i < variables.size(); i++) {
             Path at = path.child("env").index(i);
             if (checks.present(variables.get(i), "name", at)) {
-                String name = Json.string(variables.get(i), "name");
+                String name = Json.text(variables.get(i), "name");
                 checks.invalid(at.child("name"), name, Names.variable(name));
             }
             if (variables.get(i).get("valueFrom") instanceof JsonObject source) {
@@ -125,7 +126,7 @@ final class ContainerRules {
         }
         for (String kind : List.of("configMapKeyRef", "secretKeyRef")) {
             if (source.get(kind) instanceof JsonObject reference && checks.present(reference, "key", at.child(kind))) {
-                String key = Json.string(reference, "key");
+                String key = Json.text(reference, "key");
                 checks.invalid(at.child(kind, "key"), key, Names.key(key));
             }
         }
@@ -134,7 +135,7 @@ final class ContainerRules {
                     at,
                     "",
                     "must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`");
-        } else if (!Json.string(variable, "value").isEmpty()) {
+        } else if (!Json.text(variable, "value").isEmpty()) {
             checks.invalid(at, "", "may not be specified when `value` is not empty");
         } else if (source.size() > 1) {
             checks.invalid(at, "", "may not have more than one field specified at a time");
@@ -145,7 +146,7 @@ final class ContainerRules {
         if (!checks.present(reference, "fieldPath", at)) {
             return;
         }
-        String field = Json.string(reference, "fieldPath");
+        String field = Json.text(reference, "fieldPath");
         boolean entry = field.matches("metadata\\.(labels|annotations)\\['.+'\\]");
         if (!FIELDS.contains(field) && !entry) {
             checks.invalid(
@@ -159,17 +160,17 @@ final class ContainerRules {
         for (int i = 0; i < mounts.size(); i++) {
             JsonObject mount = mounts.get(i);
             Path at = path.child("volumeMounts").index(i);
-            String name = Json.string(mount, "name");
+            String name = Json.text(mount, "name");
             if (checks.present(mount, "name", at) && !volumes.contains(name)) {
                 checks.add(Cause.notFound(at.child("name").toString(), new JsonPrimitive(name)));
             }
-            String mountPath = Json.string(mount, "mountPath");
+            String mountPath = Json.text(mount, "mountPath");
             if (mountPath.isEmpty()) {
                 checks.required(at.child("mountPath"), "");
             } else if (!paths.add(mountPath)) {
                 checks.invalid(at.child("mountPath"), mountPath, "must be unique");
             }
-            subPath(Json.string(mount, "subPath"));
+            subPath(Json.text(mount, "subPath"));
         }
     }
 
@@ -193,7 +194,7 @@ final class ContainerRules {
                 "initialDelaySeconds", "timeoutSeconds", "periodSeconds", "successThreshold", "failureThreshold")) {
             checks.nonNegative(probe, field, at);
         }
-        if (once && Json.integer(probe, "successThreshold", 1) != 1) {
+        if (once && Json.number(1, probe, "successThreshold") != 1) {
             checks.invalid(at.child("successThreshold"), probe.get("successThreshold"), "must be 1");
         }
     }
@@ -213,7 +214,7 @@ final class ContainerRules {
         Path place = at.child(handler);
         switch (handler) {
             case "exec" -> {
-                if (Json.array(action, "command").isEmpty()) {
+                if (JsonValues.array(action, "command").isEmpty()) {
                     checks.required(place.child("command"), "");
                 }
             }

@@ -1,7 +1,7 @@
 package io.operatorlib.testing.apiserver.internal.builtin;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.internal.schema.Checks;
 import io.operatorlib.testing.apiserver.internal.schema.Names;
 import io.operatorlib.testing.apiserver.internal.schema.Path;
@@ -30,10 +30,10 @@ final class EventRules {
             return;
         }
         series(checks, event);
-        if (Json.string(event, "eventTime").isEmpty()) {
+        if (Json.text(event, "eventTime").isEmpty()) {
             checks.required(Path.of("eventTime"), "");
         }
-        String type = Json.string(event, "type");
+        String type = Json.text(event, "type");
         if (!type.equals("Normal") && !type.equals("Warning")) {
             checks.invalid(Path.of("type"), "", "has invalid value: " + type);
         }
@@ -61,7 +61,7 @@ final class EventRules {
     }
 
     private static boolean strict(JsonObject event) {
-        return Json.string(event, "apiVersion").equals("events.k8s.io/v1");
+        return Json.text(event, "apiVersion").equals("events.k8s.io/v1");
     }
 
     private static String stored(String field) {
@@ -73,10 +73,9 @@ final class EventRules {
     }
 
     private static void both(Checks checks, JsonObject event) {
-        String about =
-                Json.string(Json.object(event, event.has("regarding") ? "regarding" : "involvedObject"), "namespace");
-        String own = Json.string(Json.object(event, "metadata"), "namespace");
-        boolean timed = !Json.string(event, "eventTime").isEmpty();
+        String about = Json.text(event, event.has("regarding") ? "regarding" : "involvedObject", "namespace");
+        String own = Json.text(event, "metadata", "namespace");
+        boolean timed = !Json.text(event, "eventTime").isEmpty();
         boolean elsewhere = about.isEmpty()
                 ? !own.equals("default") && !(timed && own.equals("kube-system"))
                 : !timed && !about.equals(own);
@@ -88,12 +87,12 @@ final class EventRules {
         }
         String reporter = strict(event) ? "reportingController" : "reportingComponent";
         checks.present(event, reporter, Path.ROOT);
-        checks.invalid(Path.of(reporter), Json.string(event, reporter), Names.qualified(Json.string(event, reporter)));
+        checks.invalid(Path.of(reporter), Json.text(event, reporter), Names.qualified(Json.text(event, reporter)));
         for (String field : List.of("reportingInstance", "action", "reason")) {
             checks.present(event, field, Path.ROOT);
-            longest(checks, field, Json.string(event, field), LONGEST_WORD);
+            longest(checks, field, Json.text(event, field), LONGEST_WORD);
         }
-        longest(checks, "message", Json.string(event, strict(event) ? "note" : "message"), LONGEST_NOTE);
+        longest(checks, "message", Json.text(event, strict(event) ? "note" : "message"), LONGEST_NOTE);
     }
 
     private static void longest(Checks checks, String field, String text, int most) {
@@ -107,10 +106,10 @@ final class EventRules {
             return;
         }
         JsonObject series = Json.object(event, "series");
-        if (Json.integer(series, "count", 0) < 2) {
+        if (Json.number(0, series, "count") < 2) {
             checks.invalid(Path.of("series.count"), "", "should be at least 2");
         }
-        if (Json.string(series, "lastObservedTime").isEmpty()) {
+        if (Json.text(series, "lastObservedTime").isEmpty()) {
             checks.required(Path.of("series.lastObservedTime"), "");
         }
     }

@@ -3,7 +3,8 @@ package io.operatorlib.testing.apiserver.internal.builtin;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Checks;
 import io.operatorlib.testing.apiserver.internal.schema.Names;
 import io.operatorlib.testing.apiserver.internal.schema.Path;
@@ -33,12 +34,12 @@ final class ExtensionRules {
             Path at = Path.of("webhooks").index(i);
             webhook(checks, webhooks.get(i), at);
             reviewVersions(checks, webhooks.get(i), at.child("admissionReviewVersions"));
-            checks.unique(names, Json.string(webhooks.get(i), "name"), at.child("name"));
+            checks.unique(names, Json.text(webhooks.get(i), "name"), at.child("name"));
         }
     }
 
     private static void webhook(Checks checks, JsonObject webhook, Path at) {
-        fullyQualified(checks, Json.string(webhook, "name"), at.child("name"));
+        fullyQualified(checks, Json.text(webhook, "name"), at.child("name"));
         List<JsonObject> rules = Json.objects(webhook, "rules");
         for (int i = 0; i < rules.size(); i++) {
             rule(checks, rules.get(i), at.child("rules").index(i));
@@ -48,7 +49,7 @@ final class ExtensionRules {
         if (checks.present(webhook, "sideEffects", at, "must specify one of " + String.join(", ", HARMLESS))) {
             checks.supported(webhook, "sideEffects", at, HARMLESS);
         }
-        long timeout = Json.integer(webhook, "timeoutSeconds", 1);
+        long timeout = Json.number(1, webhook, "timeoutSeconds");
         if (timeout < 1 || timeout > LONGEST_TIMEOUT_SECONDS) {
             checks.invalid(
                     at.child("timeoutSeconds"),
@@ -73,7 +74,7 @@ final class ExtensionRules {
     }
 
     private static void rule(Checks checks, JsonObject rule, Path at) {
-        List<String> operations = Json.strings(rule, "operations");
+        List<String> operations = JsonValues.strings(rule, "operations");
         if (operations.isEmpty()) {
             checks.required(at.child("operations"), "");
         }
@@ -84,7 +85,7 @@ final class ExtensionRules {
                     List.of("*", "CONNECT", "CREATE", "DELETE", "UPDATE"));
         }
         for (String field : List.of("apiGroups", "apiVersions", "resources")) {
-            if (Json.array(rule, field).isEmpty()) {
+            if (JsonValues.array(rule, field).isEmpty()) {
                 checks.required(at.child(field), "");
             }
         }
@@ -92,7 +93,7 @@ final class ExtensionRules {
     }
 
     private static void client(Checks checks, JsonObject client, Path at) {
-        String url = Json.string(client, "url");
+        String url = Json.text(client, "url");
         if (client.has("url") == client.has("service")) {
             checks.required(at, "exactly one of url or service is required");
         } else if (client.has("url") && !url.startsWith("https://")) {
@@ -108,18 +109,20 @@ final class ExtensionRules {
     }
 
     private static void reviewVersions(Checks checks, JsonObject webhook, Path at) {
-        List<String> versions = Json.strings(webhook, "admissionReviewVersions");
+        List<String> versions = JsonValues.strings(webhook, "admissionReviewVersions");
         if (versions.isEmpty()) {
             checks.required(at, "must specify one of " + String.join(", ", REVIEWS));
         } else if (versions.stream().noneMatch(REVIEWS::contains)) {
             checks.invalid(
-                    at, Json.array(webhook, "admissionReviewVersions"), "must include at least one of v1, v1beta1");
+                    at,
+                    JsonValues.array(webhook, "admissionReviewVersions"),
+                    "must include at least one of v1, v1beta1");
         }
     }
 
     static void autoscaler(Checks checks, JsonObject spec) {
-        long least = Json.integer(spec, "minReplicas", 1);
-        long most = Json.integer(spec, "maxReplicas", 0);
+        long least = Json.number(1, spec, "minReplicas");
+        long most = Json.number(0, spec, "maxReplicas");
         JsonElement shown = new JsonPrimitive(most);
         if (least < 1) {
             checks.invalid(SPEC.child("minReplicas"), spec.get("minReplicas"), "must be greater than or equal to 1");
@@ -135,15 +138,15 @@ final class ExtensionRules {
         JsonObject target = Json.object(spec, "scaleTargetRef");
         for (String field : List.of("kind", "name")) {
             if (checks.present(target, field, SPEC.child("scaleTargetRef"))) {
-                String value = Json.string(target, field);
+                String value = Json.text(target, field);
                 checks.invalid(SPEC.child("scaleTargetRef", field), value, Names.pathSegment(value));
             }
         }
-        String version = Json.string(target, "apiVersion");
+        String version = Json.text(target, "apiVersion");
         if (version.split("/", -1).length > 2) {
             checks.invalid(
                     SPEC.child("scaleTargetRef", "apiVersion"), version, "unexpected GroupVersion string: " + version);
-        } else if (!version.contains("/") && !Json.string(target, "kind").equals("ReplicationController")) {
+        } else if (!version.contains("/") && !Json.text(target, "kind").equals("ReplicationController")) {
             checks.invalid(SPEC.child("scaleTargetRef", "apiVersion"), version, "apiVersion must specify API group");
         }
         List<JsonObject> metrics = Json.objects(spec, "metrics");
@@ -153,7 +156,7 @@ final class ExtensionRules {
     }
 
     private static void metric(Checks checks, JsonObject metric, Path at) {
-        String type = Json.string(metric, "type");
+        String type = Json.text(metric, "type");
         if (type.isEmpty()) {
             checks.required(at.child("type"), "must specify a metric source type");
         }
@@ -173,17 +176,17 @@ final class ExtensionRules {
     static void signingRequest(Checks checks, JsonObject spec) {
         String pem;
         try {
-            pem = new String(Base64.getDecoder().decode(Json.string(spec, "request")), StandardCharsets.ISO_8859_1);
+            pem = new String(Base64.getDecoder().decode(Json.text(spec, "request")), StandardCharsets.ISO_8859_1);
         } catch (IllegalArgumentException _) {
             pem = "";
         }
         if (!pem.contains("-----BEGIN CERTIFICATE REQUEST-----")) {
             checks.invalid(SPEC.child("request"), spec.get("request"), "PEM block type must be CERTIFICATE REQUEST");
         }
-        if (Json.array(spec, "usages").isEmpty()) {
+        if (JsonValues.array(spec, "usages").isEmpty()) {
             checks.required(SPEC.child("usages"), "");
         }
-        String signer = Json.string(spec, "signerName");
+        String signer = Json.text(spec, "signerName");
         if (signer.isEmpty()) {
             checks.required(SPEC.child("signerName"), "");
         } else if (signer.split("/", -1).length != 2 || !signer.split("/", -1)[0].contains(".")) {
@@ -192,7 +195,7 @@ final class ExtensionRules {
                     signer,
                     "must be a fully qualified domain and path of the form 'example.com/signer-name'");
         }
-        Long seconds = Json.integer(spec, "expirationSeconds");
+        Long seconds = JsonValues.integer(spec, "expirationSeconds");
         if (seconds != null && seconds < SHORTEST_SECONDS) {
             checks.invalid(
                     SPEC.child("expirationSeconds"),
@@ -202,7 +205,7 @@ final class ExtensionRules {
     }
 
     static void ingressClass(Checks checks, JsonObject spec) {
-        String controller = Json.string(spec, "controller");
+        String controller = Json.text(spec, "controller");
         int slash = controller.indexOf('/');
         if (controller.isEmpty()) {
             checks.required(SPEC.child("controller"), "");
@@ -216,7 +219,7 @@ final class ExtensionRules {
     }
 
     static void runtimeClass(Checks checks, JsonObject runtime) {
-        String handler = Json.string(runtime, "handler");
+        String handler = Json.text(runtime, "handler");
         if (checks.present(runtime, "handler", Path.ROOT)) {
             checks.invalid(Path.of("handler"), handler, Names.label(handler));
         }

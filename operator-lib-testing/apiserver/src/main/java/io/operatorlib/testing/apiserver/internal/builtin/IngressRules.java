@@ -1,7 +1,8 @@
 package io.operatorlib.testing.apiserver.internal.builtin;
 
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import io.operatorlib.testing.apiserver.internal.schema.Checks;
 import io.operatorlib.testing.apiserver.internal.schema.Formats;
@@ -30,10 +31,10 @@ public final class IngressRules {
         forEach(spec, "rules", SPEC, (rule, at) -> checkRule(checks, rule, at));
         forEach(spec, "tls", SPEC, (tls, at) -> checkTls(checks, tls, at));
         if (spec.has("ingressClassName")) {
-            String name = Json.string(spec, "ingressClassName");
+            String name = Json.text(spec, "ingressClassName");
             checks.invalid(SPEC.child("ingressClassName"), name, Names.subdomain(name));
-            JsonObject annotations = Json.object(Json.object(ingress, "metadata"), "annotations");
-            String annotated = Json.string(annotations, CLASS_ANNOTATION);
+            JsonObject annotations = Json.object(ingress, "metadata", "annotations");
+            String annotated = Json.text(annotations, CLASS_ANNOTATION);
             if (comparesClasses && annotations.has(CLASS_ANNOTATION) && !annotated.equals(name)) {
                 checks.invalid(
                         Path.of("annotations").child(CLASS_ANNOTATION),
@@ -52,7 +53,7 @@ public final class IngressRules {
     }
 
     private static void checkRule(Checks checks, JsonObject rule, Path at) {
-        String host = Json.string(rule, "host");
+        String host = Json.text(rule, "host");
         if (Formats.isIpv4(host)) {
             checks.invalid(at.child("host"), host, "an IP address is no host name");
         } else if (!host.isEmpty()) {
@@ -70,11 +71,11 @@ public final class IngressRules {
     }
 
     private static void checkTls(Checks checks, JsonObject tls, Path at) {
-        List<String> hosts = Json.strings(tls, "hosts");
+        List<String> hosts = JsonValues.strings(tls, "hosts");
         for (int i = 0; i < hosts.size(); i++) {
             checkHost(checks, hosts.get(i), at.child("hosts").index(i));
         }
-        String secret = Json.string(tls, "secretName");
+        String secret = Json.text(tls, "secretName");
         if (!secret.isEmpty()) {
             checks.invalid(at.child("secretName"), secret, Names.subdomain(secret));
         }
@@ -85,8 +86,8 @@ public final class IngressRules {
             return;
         }
         checks.supported(entry, "pathType", at, List.of("Exact", "ImplementationSpecific", "Prefix"));
-        String path = Json.string(entry, "path");
-        boolean literal = Json.string(entry, "pathType").matches("Exact|Prefix");
+        String path = Json.text(entry, "path");
+        boolean literal = Json.text(entry, "pathType").matches("Exact|Prefix");
         if (!path.startsWith("/") && (literal || !path.isEmpty())) {
             checks.invalid(at.child("path"), path, "must begin with '/'");
         }
@@ -110,12 +111,12 @@ public final class IngressRules {
     private static void checkService(Checks checks, JsonObject service, Path backend) {
         Path at = backend.child("service");
         if (checks.present(service, "name", at)) {
-            String name = Json.string(service, "name");
+            String name = Json.text(service, "name");
             checks.invalid(at.child("name"), name, Names.Form.LABEL_1035.errors(name));
         }
         JsonObject port = Json.object(service, "port");
-        boolean named = !Json.string(port, "name").isEmpty();
-        boolean numbered = Json.integer(port, "number", 0) != 0;
+        boolean named = !Json.text(port, "name").isEmpty();
+        boolean numbered = Json.number(0, port, "number") != 0;
         if (named && numbered) {
             checks.invalid(backend, "", "the port has both a name and a number");
         } else if (named || numbered) {

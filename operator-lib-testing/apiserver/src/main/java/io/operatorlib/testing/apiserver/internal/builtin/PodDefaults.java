@@ -5,7 +5,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import java.util.List;
 import java.util.Set;
 
@@ -19,7 +20,7 @@ public final class PodDefaults {
     /** Sets the defaults of a pod or a pod template. */
     static void spec(JsonObject spec) {
         mirrorServiceAccount(spec);
-        if (Json.integer(spec, "terminationGracePeriodSeconds", 0) < 0) {
+        if (Json.number(0, spec, "terminationGracePeriodSeconds") < 0) {
             spec.addProperty("terminationGracePeriodSeconds", 1);
         }
         for (JsonObject volume : Json.objects(spec, "volumes")) {
@@ -37,8 +38,8 @@ public final class PodDefaults {
 
     /** Keeps the deprecated field equal to the new one. */
     private static void mirrorServiceAccount(JsonObject spec) {
-        String account = Json.string(spec, "serviceAccountName");
-        account = account.isEmpty() ? Json.string(spec, "serviceAccount") : account;
+        String account = Json.text(spec, "serviceAccountName");
+        account = account.isEmpty() ? Json.text(spec, "serviceAccount") : account;
         if (!account.isEmpty()) {
             spec.addProperty("serviceAccountName", account);
             spec.addProperty("serviceAccount", account);
@@ -46,15 +47,15 @@ public final class PodDefaults {
     }
 
     private static void container(JsonObject container, boolean hostNetwork) {
-        if (!Json.has(container, "imagePullPolicy")) {
-            String image = Json.string(container, "image");
+        if (!JsonValues.has(container, "imagePullPolicy")) {
+            String image = Json.text(container, "image");
             String name = image.substring(image.lastIndexOf('/') + 1);
             boolean latest = !image.contains("@") && (!name.contains(":") || name.endsWith(":latest"));
             container.addProperty("imagePullPolicy", latest ? "Always" : "IfNotPresent");
         }
         if (hostNetwork) {
             for (JsonObject port : Json.objects(container, "ports")) {
-                if (Json.integer(port, "hostPort", 0) == 0) {
+                if (Json.number(0, port, "hostPort") == 0) {
                     port.add("hostPort", port.get("containerPort"));
                 }
             }
@@ -63,7 +64,7 @@ public final class PodDefaults {
 
     /** Sets the defaults that apply to pods, but not to templates. */
     static void pod(JsonObject spec) {
-        if (!Json.has(spec, "enableServiceLinks")) {
+        if (!JsonValues.has(spec, "enableServiceLinks")) {
             spec.addProperty("enableServiceLinks", true);
         }
         for (String list : CONTAINERS) {
@@ -89,10 +90,10 @@ public final class PodDefaults {
 
     /** Sets what admission plugins add to a new pod: its priority, and tolerations for lost nodes. */
     static void admit(JsonObject spec) {
-        if (!Json.has(spec, "priorityClassName") && !Json.has(spec, "priority")) {
+        if (!JsonValues.has(spec, "priorityClassName") && !JsonValues.has(spec, "priority")) {
             spec.addProperty("priority", 0);
         }
-        if (!Json.has(spec, "preemptionPolicy")) {
+        if (!JsonValues.has(spec, "preemptionPolicy")) {
             spec.addProperty("preemptionPolicy", "PreemptLowerPriority");
         }
         tolerateLostNodes(spec);
@@ -103,16 +104,16 @@ public final class PodDefaults {
         JsonObject spec = Json.object(pod, "spec").deepCopy();
         JsonObject before = Json.object(old, "spec");
         for (String field : List.of("priority", "preemptionPolicy")) {
-            if (!Json.has(spec, field) && Json.has(before, field)) {
+            if (!JsonValues.has(spec, field) && JsonValues.has(before, field)) {
                 spec.add(field, before.get(field));
             }
         }
         tolerateLostNodes(spec);
-        return Json.with(pod, "spec", spec);
+        return JsonValues.with(pod, "spec", spec);
     }
 
     private static void tolerateLostNodes(JsonObject spec) {
-        JsonArray tolerations = Json.array(spec, "tolerations");
+        JsonArray tolerations = JsonValues.array(spec, "tolerations");
         for (String taint : List.of("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")) {
             if (!tolerates(tolerations, taint)) {
                 tolerations.add(JsonParser.parseString("{\"key\":\"" + taint
@@ -125,8 +126,8 @@ public final class PodDefaults {
     private static boolean tolerates(JsonArray tolerations, String taint) {
         for (JsonElement element : tolerations) {
             JsonObject toleration = Json.object(element);
-            boolean key = Set.of("", taint).contains(Json.string(toleration, "key"));
-            if (key && Set.of("", "NoExecute").contains(Json.string(toleration, "effect"))) {
+            boolean key = Set.of("", taint).contains(Json.text(toleration, "key"));
+            if (key && Set.of("", "NoExecute").contains(Json.text(toleration, "effect"))) {
                 return true;
             }
         }

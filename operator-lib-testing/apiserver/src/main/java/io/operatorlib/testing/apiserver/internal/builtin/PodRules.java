@@ -2,7 +2,8 @@ package io.operatorlib.testing.apiserver.internal.builtin;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Checks;
 import io.operatorlib.testing.apiserver.internal.schema.MetadataRules;
 import io.operatorlib.testing.apiserver.internal.schema.Names;
@@ -35,8 +36,9 @@ final class PodRules {
         checks.supported(spec, "restartPolicy", path, List.of("Always", "OnFailure", "Never"));
         checks.supported(
                 spec, "dnsPolicy", path, List.of("ClusterFirstWithHostNet", "ClusterFirst", "Default", "None"));
-        if (Json.string(spec, "dnsPolicy").equals("None")
-                && Json.strings(Json.object(spec, "dnsConfig"), "nameservers").isEmpty()) {
+        if (Json.text(spec, "dnsPolicy").equals("None")
+                && JsonValues.strings(Json.object(spec, "dnsConfig"), "nameservers")
+                        .isEmpty()) {
             checks.required(path.child("dnsConfig"), "must provide `dnsConfig` when `dnsPolicy` is None");
         }
         checks.addAll(MetadataRules.labels(Json.object(spec, "nodeSelector"), path.child("nodeSelector")));
@@ -57,7 +59,7 @@ final class PodRules {
     }
 
     private void name(String field, Names.Form form) {
-        String name = Json.string(spec, field);
+        String name = Json.text(spec, field);
         if (!name.isEmpty()) {
             checks.invalid(path.child(field), name, form.errors(name));
         }
@@ -71,14 +73,14 @@ final class PodRules {
     }
 
     private void id(JsonObject context, String field, Path at) {
-        Long id = Json.integer(context, field);
+        Long id = JsonValues.integer(context, field);
         if (id != null && (id < 0 || id > Integer.MAX_VALUE)) {
             checks.invalid(at.child(field), context.get(field), Checks.between(0, Integer.MAX_VALUE));
         }
     }
 
     private void deadline() {
-        Long deadline = Json.integer(spec, "activeDeadlineSeconds");
+        Long deadline = JsonValues.integer(spec, "activeDeadlineSeconds");
         if (deadline != null && (deadline < 1 || deadline > Integer.MAX_VALUE)) {
             checks.invalid(
                     path.child("activeDeadlineSeconds"),
@@ -88,7 +90,7 @@ final class PodRules {
     }
 
     private void containers(Set<String> volumes) {
-        if (Json.array(spec, "containers").isEmpty()) {
+        if (JsonValues.array(spec, "containers").isEmpty()) {
             checks.required(path.child("containers"), "");
         }
         Set<String> names = checks.seen();
@@ -96,7 +98,7 @@ final class PodRules {
             List<JsonObject> containers = Json.objects(spec, list);
             for (int i = 0; i < containers.size(); i++) {
                 Path at = path.child(list).index(i);
-                checks.unique(names, Json.string(containers.get(i), "name"), at.child("name"));
+                checks.unique(names, Json.text(containers.get(i), "name"), at.child("name"));
                 ContainerRules.check(checks, containers.get(i), at, volumes, Json.flag(spec, "hostNetwork"));
                 JsonObject context = Json.object(containers.get(i), "securityContext");
                 id(context, "runAsUser", at.child("securityContext"));
@@ -112,7 +114,7 @@ final class PodRules {
         for (int i = 0; i < volumes.size(); i++) {
             JsonObject volume = volumes.get(i);
             Path at = path.child("volumes").index(i);
-            String name = Json.string(volume, "name");
+            String name = Json.text(volume, "name");
             if (checks.present(volume, "name", at)) {
                 checks.invalid(at.child("name"), name, Names.label(name));
                 checks.unique(names, name, at.child("name"));
@@ -146,8 +148,8 @@ final class PodRules {
     }
 
     private void toleration(JsonObject toleration, Path at) {
-        String key = Json.string(toleration, "key");
-        String operator = Json.string(toleration, "operator");
+        String key = Json.text(toleration, "key");
+        String operator = Json.text(toleration, "operator");
         if (!key.isEmpty()) {
             checks.invalid(at.child("key"), key, Names.qualified(key));
         } else if (!operator.equals("Exists")) {
@@ -157,13 +159,13 @@ final class PodRules {
                     "operator must be Exists when `key` is empty, which means \"match all values and all keys\"");
         }
         if (toleration.has("tolerationSeconds")
-                && !Json.string(toleration, "effect").equals("NoExecute")) {
+                && !Json.text(toleration, "effect").equals("NoExecute")) {
             checks.invalid(
                     at.child("effect"),
-                    Json.string(toleration, "effect"),
+                    Json.text(toleration, "effect"),
                     "effect must be 'NoExecute' when `tolerationSeconds` is set");
         }
-        String value = Json.string(toleration, "value");
+        String value = Json.text(toleration, "value");
         switch (operator) {
             case "Equal", "" -> checks.invalid(at.child("operator"), value, Names.labelValue(value));
             case "Exists" -> {
@@ -180,8 +182,8 @@ final class PodRules {
         List<JsonObject> aliases = Json.objects(spec, "hostAliases");
         for (int i = 0; i < aliases.size(); i++) {
             Path at = path.child("hostAliases").index(i);
-            checks.ip(Json.string(aliases.get(i), "ip"), at.child("ip"));
-            List<String> names = Json.strings(aliases.get(i), "hostnames");
+            checks.ip(Json.text(aliases.get(i), "ip"), at.child("ip"));
+            List<String> names = JsonValues.strings(aliases.get(i), "hostnames");
             for (int j = 0; j < names.size(); j++) {
                 checks.invalid(at.child("hostnames").index(j), names.get(j), Names.subdomain(names.get(j)));
             }
@@ -200,7 +202,7 @@ final class PodRules {
         List<JsonObject> preferences = Json.objects(affinity, preferred);
         for (int i = 0; i < preferences.size(); i++) {
             Path preference = at.child(preferred).index(i);
-            long weight = Json.integer(preferences.get(i), "weight", 0);
+            long weight = Json.number(0, preferences.get(i), "weight");
             if (weight < 1 || weight > 100) {
                 checks.invalid(preference.child("weight"), new JsonPrimitive(weight), "must be in the range 1-100");
             }
@@ -210,7 +212,7 @@ final class PodRules {
 
     private void term(JsonObject term, Path at) {
         checks.selector(Json.object(term, "labelSelector"), at.child("labelSelector"));
-        String key = Json.string(term, "topologyKey");
+        String key = Json.text(term, "topologyKey");
         if (key.isEmpty()) {
             checks.required(at.child("topologyKey"), "can not be empty");
         }
@@ -222,13 +224,13 @@ final class PodRules {
         for (int i = 0; i < constraints.size(); i++) {
             JsonObject constraint = constraints.get(i);
             Path at = path.child("topologySpreadConstraints").index(i);
-            long skew = Json.integer(constraint, "maxSkew", 0);
+            long skew = Json.number(0, constraint, "maxSkew");
             if (skew <= 0) {
                 checks.invalid(at.child("maxSkew"), new JsonPrimitive(skew), "must be greater than zero");
             }
             checks.present(constraint, "topologyKey", at, "can not be empty");
             checks.supported(
-                    Json.string(constraint, "whenUnsatisfiable"),
+                    Json.text(constraint, "whenUnsatisfiable"),
                     at.child("whenUnsatisfiable"),
                     List.of("DoNotSchedule", "ScheduleAnyway"));
             checks.selector(Json.object(constraint, "labelSelector"), at.child("labelSelector"));

@@ -2,7 +2,8 @@ package io.operatorlib.testing.apiserver.internal.builtin;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Checks;
 import io.operatorlib.testing.apiserver.internal.schema.Path;
 import java.util.ArrayList;
@@ -23,7 +24,8 @@ final class PodUpdateRules {
 
     static void check(Checks checks, JsonObject spec, JsonObject old) {
         for (String list : List.of("containers", "initContainers")) {
-            if (Json.array(spec, list).size() != Json.array(old, list).size()) {
+            if (JsonValues.array(spec, list).size()
+                    != JsonValues.array(old, list).size()) {
                 checks.forbidden(SPEC.child(list), "pod updates may not add or remove containers");
                 return;
             }
@@ -44,11 +46,11 @@ final class PodUpdateRules {
                 copy("image", Json.objects(old, list).get(i), containers.get(i));
             }
         }
-        if (Json.integer(old, "terminationGracePeriodSeconds", 0) < 0
-                && Json.integer(spec, "terminationGracePeriodSeconds", 0) == 1) {
+        if (Json.number(0, old, "terminationGracePeriodSeconds") < 0
+                && Json.number(0, spec, "terminationGracePeriodSeconds") == 1) {
             copy("terminationGracePeriodSeconds", old, allowed);
         }
-        if (!Json.array(old, "schedulingGates").isEmpty()) {
+        if (!JsonValues.array(old, "schedulingGates").isEmpty()) {
             copy("nodeSelector", old, allowed);
             copy("affinity", old, allowed);
         }
@@ -68,8 +70,8 @@ final class PodUpdateRules {
 
     private static void deadline(Checks checks, JsonObject spec, JsonObject old) {
         Path at = SPEC.child("activeDeadlineSeconds");
-        Long before = Json.integer(old, "activeDeadlineSeconds");
-        Long after = Json.integer(spec, "activeDeadlineSeconds");
+        Long before = JsonValues.integer(old, "activeDeadlineSeconds");
+        Long after = JsonValues.integer(spec, "activeDeadlineSeconds");
         if (before != null && after == null) {
             checks.invalid(
                     at, com.google.gson.JsonNull.INSTANCE, "must not update from a positive integer to nil value");
@@ -102,10 +104,10 @@ final class PodUpdateRules {
 
     private static void gates(Checks checks, JsonObject spec, JsonObject old) {
         Set<String> before = new HashSet<>();
-        Json.objects(old, "schedulingGates").forEach(gate -> before.add(Json.string(gate, "name")));
+        Json.objects(old, "schedulingGates").forEach(gate -> before.add(Json.text(gate, "name")));
         List<JsonObject> gates = Json.objects(spec, "schedulingGates");
         for (int i = 0; i < gates.size(); i++) {
-            String name = Json.string(gates.get(i), "name");
+            String name = Json.text(gates.get(i), "name");
             if (!before.contains(name)) {
                 checks.forbidden(
                         SPEC.child("schedulingGates").index(i).child("name"),

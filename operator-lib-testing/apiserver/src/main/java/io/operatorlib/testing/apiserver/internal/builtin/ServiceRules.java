@@ -3,7 +3,8 @@ package io.operatorlib.testing.apiserver.internal.builtin;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Causes;
 import io.operatorlib.testing.apiserver.internal.schema.Checks;
 import io.operatorlib.testing.apiserver.internal.schema.GoStructs;
@@ -21,8 +22,8 @@ final class ServiceRules {
     private ServiceRules() {}
 
     static void check(Checks checks, JsonObject spec) {
-        String type = Json.string(spec, "type");
-        boolean headless = Json.string(spec, "clusterIP").equals("None");
+        String type = Json.text(spec, "type");
+        boolean headless = Json.text(spec, "clusterIP").equals("None");
         boolean external = type.equals("ExternalName");
         List<JsonObject> ports = Json.objects(spec, "ports");
         if (ports.isEmpty() && !headless && !external) {
@@ -33,12 +34,12 @@ final class ServiceRules {
         checks.supported(spec, "sessionAffinity", SPEC, List.of("ClientIP", "None"));
         checks.supported(spec, "type", SPEC, List.of("ClusterIP", "ExternalName", "LoadBalancer", "NodePort"));
         if (external) {
-            String name = Json.string(spec, "externalName").replaceFirst("\\.$", "");
+            String name = Json.text(spec, "externalName").replaceFirst("\\.$", "");
             if (checks.present(spec, "externalName", SPEC)) {
                 checks.invalid(SPEC.child("externalName"), name, Names.subdomain(name));
             }
         }
-        String address = Json.string(spec, "clusterIP");
+        String address = Json.text(spec, "clusterIP");
         if (!address.isEmpty() && !headless && !external) {
             checks.ip(address, SPEC.child("clusterIPs").index(0));
         }
@@ -50,7 +51,7 @@ final class ServiceRules {
         for (int i = 0; i < ports.size(); i++) {
             JsonObject port = ports.get(i);
             Path at = SPEC.child("ports").index(i);
-            String name = Json.string(port, "name");
+            String name = Json.text(port, "name");
             if (name.isEmpty() && ports.size() > 1) {
                 checks.required(at.child("name"), "");
             } else if (!name.isEmpty()) {
@@ -60,17 +61,17 @@ final class ServiceRules {
             checks.port(port.get("port"), at.child("port"));
             checks.supported(port, "protocol", at, List.of("SCTP", "TCP", "UDP"));
             checks.portOrName(port.get("targetPort"), at.child("targetPort"));
-            if (!numbers.add(Json.string(port, "protocol") + Json.integer(port, "port", 0))) {
+            if (!numbers.add(Json.text(port, "protocol") + Json.number(0, port, "port"))) {
                 checks.add(Causes.duplicateAs(at.toString(), GoStructs.servicePort(port)));
             }
         }
     }
 
     static void update(Checks checks, JsonObject spec, JsonObject old) {
-        String before = Json.string(old, "clusterIP");
-        String after = Json.string(spec, "clusterIP");
-        boolean external = Json.string(spec, "type").equals("ExternalName")
-                || Json.string(old, "type").equals("ExternalName");
+        String before = Json.text(old, "clusterIP");
+        String after = Json.text(spec, "clusterIP");
+        boolean external = Json.text(spec, "type").equals("ExternalName")
+                || Json.text(old, "type").equals("ExternalName");
         if (!external && !before.isEmpty() && !after.isEmpty() && !before.equals(after)) {
             JsonElement addresses = spec.get("clusterIPs");
             if (!(addresses instanceof JsonArray)) {
@@ -87,14 +88,14 @@ final class ServiceRules {
         for (int i = 0; i < subsets.size(); i++) {
             JsonObject subset = subsets.get(i);
             Path at = Path.of("subsets").index(i);
-            if (Json.array(subset, "addresses").isEmpty()
-                    && Json.array(subset, "notReadyAddresses").isEmpty()) {
+            if (JsonValues.array(subset, "addresses").isEmpty()
+                    && JsonValues.array(subset, "notReadyAddresses").isEmpty()) {
                 checks.required(at, "must specify `addresses` or `notReadyAddresses`");
             }
             for (String list : List.of("addresses", "notReadyAddresses")) {
                 List<JsonObject> addresses = Json.objects(subset, list);
                 for (int j = 0; j < addresses.size(); j++) {
-                    String ip = Json.string(addresses.get(j), "ip");
+                    String ip = Json.text(addresses.get(j), "ip");
                     Path place = at.child(list).index(j).child("ip");
                     var own = new Checks();
                     own.ip(ip, place);
@@ -111,7 +112,7 @@ final class ServiceRules {
     private static void endpointPorts(Checks checks, List<JsonObject> ports, Path path) {
         for (int i = 0; i < ports.size(); i++) {
             Path at = path.index(i);
-            String name = Json.string(ports.get(i), "name");
+            String name = Json.text(ports.get(i), "name");
             if (name.isEmpty() && ports.size() > 1) {
                 checks.required(at.child("name"), "");
             } else if (!name.isEmpty()) {
@@ -123,7 +124,7 @@ final class ServiceRules {
     }
 
     static void slice(Checks checks, JsonObject slice) {
-        String type = Json.string(slice, "addressType");
+        String type = Json.text(slice, "addressType");
         if (type.isEmpty()) {
             checks.required(Path.of("addressType"), "");
         } else {
@@ -132,7 +133,7 @@ final class ServiceRules {
         List<JsonObject> endpoints = Json.objects(slice, "endpoints");
         for (int i = 0; i < endpoints.size(); i++) {
             Path at = Path.of("endpoints").index(i).child("addresses");
-            List<String> addresses = Json.strings(endpoints.get(i), "addresses");
+            List<String> addresses = JsonValues.strings(endpoints.get(i), "addresses");
             if (addresses.isEmpty()) {
                 checks.required(at, "");
             }
@@ -143,8 +144,8 @@ final class ServiceRules {
     }
 
     static void sliceUpdate(Checks checks, JsonObject slice, JsonObject old) {
-        if (!Json.string(slice, "addressType").equals(Json.string(old, "addressType"))) {
-            checks.invalid(Path.of("addressType"), Json.string(slice, "addressType"), "field is immutable");
+        if (!Json.text(slice, "addressType").equals(Json.text(old, "addressType"))) {
+            checks.invalid(Path.of("addressType"), Json.text(slice, "addressType"), "field is immutable");
         }
     }
 }

@@ -4,7 +4,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.cel.CelQuantity;
 import io.operatorlib.testing.apiserver.internal.schema.Causes;
 import io.operatorlib.testing.apiserver.internal.schema.Checks;
@@ -44,7 +45,7 @@ final class StorageRules {
         } else if (amount(storage).value().signum() <= 0) {
             checks.invalid(at, storage, "must be greater than zero");
         }
-        String storageClass = Json.string(spec, "storageClassName");
+        String storageClass = Json.text(spec, "storageClassName");
         if (!storageClass.isEmpty()) {
             checks.invalid(path.child("storageClassName"), storageClass, Names.subdomain(storageClass));
         }
@@ -53,7 +54,7 @@ final class StorageRules {
     }
 
     private static void accessModes(Checks checks, JsonObject spec, Path path, String detail) {
-        List<String> modes = Json.strings(spec, "accessModes");
+        List<String> modes = JsonValues.strings(spec, "accessModes");
         if (modes.isEmpty()) {
             checks.required(path.child("accessModes"), detail);
         }
@@ -73,14 +74,14 @@ final class StorageRules {
     static void claimUpdate(Checks checks, JsonObject claim, JsonObject old) {
         JsonObject after = Json.object(claim, "spec").deepCopy();
         JsonObject before = Json.object(old, "spec").deepCopy();
-        if (Json.string(before, "volumeName").isEmpty()) {
+        if (Json.text(before, "volumeName").isEmpty()) {
             after.remove("volumeName");
             before.remove("volumeName");
         }
         if (!before.has("storageClassName")) {
             after.remove("storageClassName");
         }
-        boolean bound = Json.string(Json.object(old, "status"), "phase").equals("Bound");
+        boolean bound = Json.text(old, "status", "phase").equals("Bound");
         if (bound) {
             JsonElement size = Json.object(after, "resources", "requests").remove("storage");
             JsonElement oldSize = Json.object(before, "resources", "requests").remove("storage");
@@ -123,7 +124,7 @@ final class StorageRules {
     }
 
     static void storageClass(Checks checks, JsonObject object) {
-        String provisioner = Json.string(object, "provisioner");
+        String provisioner = Json.text(object, "provisioner");
         if (provisioner.isEmpty()) {
             checks.required(Path.of("provisioner"), "");
         } else {
@@ -138,12 +139,12 @@ final class StorageRules {
         if (!Json.object(object, "parameters").equals(Json.object(old, "parameters"))) {
             checks.invalid(Path.of("parameters"), JsonNull.INSTANCE, "field is immutable");
         }
-        if (!Json.string(object, "provisioner").equals(Json.string(old, "provisioner"))) {
+        if (!Json.text(object, "provisioner").equals(Json.text(old, "provisioner"))) {
             checks.invalid(Path.of("provisioner"), JsonNull.INSTANCE, "field is immutable");
         }
         for (String field : List.of("reclaimPolicy", "volumeBindingMode")) {
-            if (!Json.string(object, field).equals(Json.string(old, field))) {
-                checks.invalid(Path.of(field), new JsonPrimitive(Json.string(object, field)), "field is immutable");
+            if (!Json.text(object, field).equals(Json.text(old, field))) {
+                checks.invalid(Path.of(field), new JsonPrimitive(Json.text(object, field)), "field is immutable");
             }
         }
     }

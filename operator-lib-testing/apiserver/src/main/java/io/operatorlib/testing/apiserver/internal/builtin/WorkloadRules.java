@@ -5,8 +5,9 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.selector.LabelSelector;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Causes;
 import io.operatorlib.testing.apiserver.internal.schema.Checks;
 import io.operatorlib.testing.apiserver.internal.schema.Go;
@@ -44,7 +45,7 @@ final class WorkloadRules {
         selector(checks, kind, spec);
         JsonObject template = Json.object(spec, "template");
         template(checks, kind.equals("StatefulSet") ? ofStatefulSet(spec, template) : template, TEMPLATE);
-        String policy = Json.string(Json.object(spec, "template", "spec"), "restartPolicy");
+        String policy = Json.text(spec, "template", "spec", "restartPolicy");
         if (!policy.equals("Always")) {
             checks.supported(policy, TEMPLATE.child("spec", "restartPolicy"), List.of("Always"));
         }
@@ -91,7 +92,7 @@ final class WorkloadRules {
 
     private static void deploymentStrategy(Checks checks, JsonObject strategy) {
         Path at = SPEC.child("strategy");
-        String type = Json.string(strategy, "type");
+        String type = Json.text(strategy, "type");
         switch (type) {
             case "Recreate" -> {
                 if (strategy.has("rollingUpdate")) {
@@ -117,7 +118,7 @@ final class WorkloadRules {
                     at.child("maxUnavailable"), rolling.get("maxUnavailable"), "may not be 0 when `maxSurge` is 0");
         }
         JsonElement unavailable = rolling.get("maxUnavailable");
-        if (Json.isString(unavailable) && unavailable.getAsString().matches("[0-9]+%")) {
+        if (JsonValues.isString(unavailable) && unavailable.getAsString().matches("[0-9]+%")) {
             String text = unavailable.getAsString();
             if (new java.math.BigInteger(text.substring(0, text.length() - 1)).intValue() > 100) {
                 checks.invalid(at.child("maxUnavailable"), unavailable, "must not be greater than 100%");
@@ -131,16 +132,16 @@ final class WorkloadRules {
     }
 
     private static void statefulSet(Checks checks, JsonObject spec) {
-        String management = Json.string(spec, "podManagementPolicy");
+        String management = Json.text(spec, "podManagementPolicy");
         if (!Set.of("OrderedReady", "Parallel").contains(management)) {
             checks.invalid(SPEC.child("podManagementPolicy"), management, "must be 'OrderedReady' or 'Parallel'");
         }
         JsonObject strategy = Json.object(spec, "updateStrategy");
-        if (!Set.of("RollingUpdate", "OnDelete").contains(Json.string(strategy, "type"))) {
+        if (!Set.of("RollingUpdate", "OnDelete").contains(Json.text(strategy, "type"))) {
             checks.add(Causes.invalidAs(
                     "spec.updateStrategy", GoStructs.strategy(strategy), "must be 'RollingUpdate' or 'OnDelete'"));
         }
-        if (Json.string(strategy, "type").equals("OnDelete") && strategy.has("rollingUpdate")) {
+        if (Json.text(strategy, "type").equals("OnDelete") && strategy.has("rollingUpdate")) {
             checks.invalid(
                     SPEC.child("updateStrategy", "rollingUpdate"),
                     strategy.get("rollingUpdate"),
@@ -162,7 +163,7 @@ final class WorkloadRules {
         var volumes = new JsonArray();
         Set<String> claimed = new HashSet<>();
         for (JsonObject claim : Json.objects(spec, "volumeClaimTemplates")) {
-            String name = Json.string(Json.object(claim, "metadata"), "name");
+            String name = Json.text(claim, "metadata", "name");
             claimed.add(name);
             var source = new JsonObject();
             source.addProperty("claimName", name);
@@ -173,7 +174,7 @@ final class WorkloadRules {
         }
         JsonObject pod = Json.object(template, "spec").deepCopy();
         for (JsonObject volume : Json.objects(pod, "volumes")) {
-            if (!claimed.contains(Json.string(volume, "name"))) {
+            if (!claimed.contains(Json.text(volume, "name"))) {
                 volumes.add(volume);
             }
         }
@@ -206,7 +207,7 @@ final class WorkloadRules {
         }
         JsonObject template = Json.object(spec, "template");
         template(checks, template, path.child("template"));
-        String policy = Json.string(Json.object(template, "spec"), "restartPolicy");
+        String policy = Json.text(template, "spec", "restartPolicy");
         if (policy.equals("Always")) {
             checks.required(path.child("template", "spec", "restartPolicy"), "valid values: \"OnFailure\", \"Never\"");
         }
@@ -218,7 +219,7 @@ final class WorkloadRules {
         JsonObject after = Json.object(spec, "template").deepCopy();
         JsonObject before = Json.object(old, "template").deepCopy();
         if (new JsonPrimitive(true).equals(old.get("suspend"))
-                && !Json.has(Json.object(oldJob, "status"), "startTime")) {
+                && !JsonValues.has(Json.object(oldJob, "status"), "startTime")) {
             for (JsonObject template : List.of(after, before)) {
                 template.remove("metadata");
                 Json.object(template, "spec")
@@ -232,7 +233,7 @@ final class WorkloadRules {
     }
 
     static void cronJob(Checks checks, String name, JsonObject spec) {
-        String schedule = Json.string(spec, "schedule");
+        String schedule = Json.text(spec, "schedule");
         if (checks.present(spec, "schedule", SPEC) && !schedule.startsWith("@")) {
             String[] fields = schedule.strip().split("\\s+");
             if (fields.length != 5) {
@@ -259,7 +260,7 @@ final class WorkloadRules {
         }
         Path path = Path.of("status");
         checks.nonNegative(status, "replicas", path);
-        long replicas = Json.integer(status, "replicas", 0);
+        long replicas = Json.number(0, status, "replicas");
         List<String> parts = switch (kind) {
             case "Deployment" -> List.of("updatedReplicas", "readyReplicas", "availableReplicas");
             case "ReplicaSet" -> List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas");
@@ -267,7 +268,7 @@ final class WorkloadRules {
         };
         for (String part : parts) {
             checks.nonNegative(status, part, path);
-            long number = Json.integer(status, part, 0);
+            long number = Json.number(0, status, part);
             if (number > replicas) {
                 checks.invalid(path.child(part), new JsonPrimitive(number), "cannot be greater than status.replicas");
             }

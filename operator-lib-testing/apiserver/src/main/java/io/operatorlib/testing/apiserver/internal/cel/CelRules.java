@@ -6,7 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import dev.cel.common.types.CelType;
 import dev.cel.compiler.CelCompiler;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import io.operatorlib.testing.apiserver.internal.schema.Causes;
 import io.operatorlib.testing.apiserver.internal.schema.Go;
@@ -167,7 +167,7 @@ public final class CelRules {
             return;
         }
         if (!rules.isEmpty()) {
-            check(value, Json.isNull(old) ? null : old, path, unchanged, causes);
+            check(value, JsonValues.isNull(old) ? null : old, path, unchanged, causes);
         }
         if (value instanceof JsonArray array && items != null) {
             OldItems before = OldItems.of(schema, old);

@@ -6,7 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import dev.cel.common.values.CelByteString;
 import dev.cel.common.values.NullValue;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Schema;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -46,7 +46,7 @@ public final class CelValues {
             return value.getAsBoolean();
         }
         if (value.isNumber()) {
-            boolean integral = schema.type().equals("number") ? false : Json.isInteger(value);
+            boolean integral = schema.type().equals("number") ? false : JsonValues.isInteger(value);
             return schema.type().equals("integer") || integral
                     ? (Object) value.getAsBigDecimal().longValue()
                     : (Object) value.getAsDouble();

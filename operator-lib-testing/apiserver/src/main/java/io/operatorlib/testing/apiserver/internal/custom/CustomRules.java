@@ -3,7 +3,8 @@ package io.operatorlib.testing.apiserver.internal.custom;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.cel.CelRules;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import io.operatorlib.testing.apiserver.internal.schema.Decoded;
@@ -56,16 +57,16 @@ public final class CustomRules implements KindRules {
 
     private CustomRules(JsonObject definition, JsonObject version, ModelSchemas models) {
         JsonObject spec = Json.object(definition, "spec");
-        this.kind = Json.string(Json.object(spec, "names"), "kind");
-        this.version = Json.string(version, "name");
+        this.kind = Json.text(spec, "names", "kind");
+        this.version = Json.text(version, "name");
         var compiled = compiled(version);
         this.schema = compiled.schema();
         this.metadataSchema = models.of(io.kubernetes.client.openapi.models.V1ObjectMeta.class);
         this.whole = schema.withField("apiVersion", Schema.scalar("string", ""))
                 .withField("kind", Schema.scalar("string", ""))
                 .withField("metadata", metadataSchema);
-        this.metadata = new MetadataRules(
-                Names.Form.SUBDOMAIN, Json.string(spec, "scope").equals("Namespaced"));
+        this.metadata =
+                new MetadataRules(Names.Form.SUBDOMAIN, Json.text(spec, "scope").equals("Namespaced"));
         this.cel = compiled.rules();
         JsonObject subresources = Json.object(version, "subresources");
         this.statusSubresource = subresources.has("status");
@@ -74,8 +75,8 @@ public final class CustomRules implements KindRules {
 
     /** Finds the rules of a version. */
     public static CustomRules of(JsonObject definition, String version, ModelSchemas models) {
-        for (JsonObject candidate : Json.objects(Json.object(definition, "spec"), "versions")) {
-            if (Json.string(candidate, "name").equals(version)) {
+        for (JsonObject candidate : Json.objects(definition, "spec", "versions")) {
+            if (Json.text(candidate, "name").equals(version)) {
                 return new CustomRules(definition, candidate, models);
             }
         }
@@ -100,7 +101,7 @@ public final class CustomRules implements KindRules {
             JsonElement sentMetadata = object.get("metadata");
             if (!(sentMetadata instanceof JsonObject fields)) {
                 return new Decoded.Refused(ModelDecoder.context(kind, version) + "json: cannot unmarshal "
-                        + Json.type(sentMetadata) + " into Go value of type v1.ObjectMeta");
+                        + JsonValues.type(sentMetadata) + " into Go value of type v1.ObjectMeta");
             }
             switch (ModelDecoder.decode(metadataSchema, fields, ModelDecoder.context(kind, version))) {
                 case Decoded.Read read -> {
@@ -205,7 +206,7 @@ public final class CustomRules implements KindRules {
 
     private List<Cause> wrongKind(JsonObject object) {
         List<Cause> causes = new ArrayList<>();
-        String given = Json.string(object, "kind");
+        String given = Json.text(object, "kind");
         if (!given.equals(kind)) {
             causes.add(Cause.invalid("kind", given, "must be " + kind));
         }

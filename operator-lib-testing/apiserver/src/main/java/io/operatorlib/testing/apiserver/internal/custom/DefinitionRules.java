@@ -4,7 +4,8 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import io.operatorlib.testing.apiserver.internal.schema.Causes;
 import io.operatorlib.testing.apiserver.internal.schema.Checks;
@@ -60,15 +61,15 @@ public final class DefinitionRules {
     }
 
     private void checkName() {
-        String name = Json.string(Json.object(definition, "metadata"), "name");
-        String plural = Json.string(Json.object(spec, "names"), "plural");
-        if (!name.equals(plural + "." + Json.string(spec, "group"))) {
+        String name = Json.text(definition, "metadata", "name");
+        String plural = Json.text(spec, "names", "plural");
+        if (!name.equals(plural + "." + Json.text(spec, "group"))) {
             checks.invalid(Path.of("metadata").child("name"), name, "must be spec.names.plural+\".\"+spec.group");
         }
     }
 
     private void check() {
-        String group = Json.string(spec, "group");
+        String group = Json.text(spec, "group");
         if (checks.present(spec, "group", SPEC)) {
             checks.invalid(SPEC.child("group"), group, Names.subdomain(group));
             if (Names.subdomain(group).isEmpty() && !group.contains(".")) {
@@ -97,13 +98,12 @@ public final class DefinitionRules {
         Path path = SPEC.child("names");
         for (String field : List.of("plural", "singular")) {
             if (checks.present(names, field, path)) {
-                checks.invalid(
-                        path.child(field), Json.string(names, field), Names.label1035(Json.string(names, field)));
+                checks.invalid(path.child(field), Json.text(names, field), Names.label1035(Json.text(names, field)));
             }
         }
         for (String field : List.of("kind", "listKind")) {
             if (checks.present(names, field, path)) {
-                String value = Json.string(names, field);
+                String value = Json.text(names, field);
                 List<String> errors = Names.label1035(value.toLowerCase(Locale.ROOT));
                 if (!errors.isEmpty()) {
                     checks.invalid(
@@ -114,13 +114,13 @@ public final class DefinitionRules {
             }
         }
         for (String field : List.of("shortNames", "categories")) {
-            List<String> values = Json.strings(names, field);
+            List<String> values = JsonValues.strings(names, field);
             for (int i = 0; i < values.size(); i++) {
                 checks.invalid(path.child(field).index(i), values.get(i), Names.label1035(values.get(i)));
             }
         }
-        String kind = Json.string(names, "kind");
-        if (!kind.isEmpty() && kind.equals(Json.string(names, "listKind"))) {
+        String kind = Json.text(names, "kind");
+        if (!kind.isEmpty() && kind.equals(Json.text(names, "listKind"))) {
             checks.invalid(path.child("listKind"), kind, "kind and listKind may not be the same");
         }
     }
@@ -129,14 +129,14 @@ public final class DefinitionRules {
         Set<String> names = new HashSet<>();
         boolean twice = false;
         for (JsonObject version : versions) {
-            twice |= !names.add(Json.string(version, "name"));
+            twice |= !names.add(Json.text(version, "name"));
         }
         if (twice) {
             checks.add(Causes.invalidAs("spec.versions", shown(), "must contain unique version names"));
         }
         List<String> stored = versions.stream()
                 .filter(version -> Json.flag(version, "storage"))
-                .map(version -> Json.string(version, "name"))
+                .map(version -> Json.text(version, "name"))
                 .toList();
         if (stored.size() == 1) {
             return;
@@ -175,7 +175,7 @@ public final class DefinitionRules {
 
     private void version(int i) {
         JsonObject version = versions.get(i);
-        String name = Json.string(version, "name");
+        String name = Json.text(version, "name");
         checks.invalid(SPEC.child("versions").index(i).child("name"), name, Names.label1035(name));
         if (i == 0) {
             checks.invalid(SPEC.child("version"), name, Names.label1035(name));
@@ -216,7 +216,7 @@ public final class DefinitionRules {
     }
 
     private void jsonPath(JsonObject scale, String field, String parent, Path path, boolean required) {
-        String value = Json.string(scale, field);
+        String value = Json.text(scale, field);
         if (value.isEmpty()) {
             if (required) {
                 checks.required(path.child(field), "");
@@ -239,13 +239,13 @@ public final class DefinitionRules {
             JsonObject column = columns.get(i);
             Path at = path.index(i);
             checks.present(column, "name", at);
-            String type = Json.string(column, "type");
+            String type = Json.text(column, "type");
             if (type.isEmpty()) {
                 checks.required(at.child("type"), "must be one of " + String.join(",", COLUMN_TYPES));
             } else if (!COLUMN_TYPES.contains(type)) {
                 checks.invalid(at.child("type"), type, "must be one of " + String.join(",", COLUMN_TYPES));
             }
-            String jsonPath = Json.string(column, "jsonPath");
+            String jsonPath = Json.text(column, "jsonPath");
             if (jsonPath.isEmpty()) {
                 checks.required(at.child("JSONPath"), "");
             } else if (!isSimple(jsonPath)) {
@@ -258,7 +258,7 @@ public final class DefinitionRules {
         List<JsonObject> fields = Json.objects(version, "selectableFields");
         Schema schema = SchemaReader.read(Json.object(version, "schema", "openAPIV3Schema"));
         for (int i = 0; i < fields.size(); i++) {
-            String jsonPath = Json.string(fields.get(i), "jsonPath");
+            String jsonPath = Json.text(fields.get(i), "jsonPath");
             Path at = path.index(i).child("jsonPath");
             if (jsonPath.isEmpty()) {
                 checks.required(at, "");
@@ -272,12 +272,12 @@ public final class DefinitionRules {
         JsonObject conversion = Json.object(spec, "conversion");
         Path path = SPEC.child("conversion");
         checks.supported(conversion, "strategy", path, List.of("None", "Webhook"));
-        if (Json.string(conversion, "strategy").equals("Webhook")) {
+        if (Json.text(conversion, "strategy").equals("Webhook")) {
             JsonObject webhook = Json.object(conversion, "webhook");
             if (!webhook.has("clientConfig")) {
                 checks.required(path.child("webhookClientConfig"), "required when strategy is set to Webhook");
             }
-            if (Json.array(webhook, "conversionReviewVersions").isEmpty()) {
+            if (JsonValues.array(webhook, "conversionReviewVersions").isEmpty()) {
                 checks.required(path.child("conversionReviewVersions"), "");
             }
         }
@@ -296,11 +296,11 @@ public final class DefinitionRules {
                 SPEC.child("names", "plural"),
                 names.get("plural"),
                 Json.object(oldSpec, "names").get("plural"));
-        List<String> stored = Json.strings(Json.object(old, "status"), "storedVersions");
+        List<String> stored = JsonValues.strings(Json.object(old, "status"), "storedVersions");
         for (int i = 0; i < stored.size(); i++) {
             String name = stored.get(i);
             if (versions.stream()
-                    .noneMatch(version -> Json.string(version, "name").equals(name))) {
+                    .noneMatch(version -> Json.text(version, "name").equals(name))) {
                 checks.invalid(
                         Path.of("status").child("storedVersions").index(i),
                         name,
@@ -312,9 +312,9 @@ public final class DefinitionRules {
     }
 
     private static boolean established(JsonObject definition) {
-        return Json.objects(Json.object(definition, "status"), "conditions").stream()
-                .anyMatch(condition -> Json.string(condition, "type").equals("Established")
-                        && Json.string(condition, "status").equals("True"));
+        return Json.objects(definition, "status", "conditions").stream()
+                .anyMatch(condition -> Json.text(condition, "type").equals("Established")
+                        && Json.text(condition, "status").equals("True"));
     }
 
     private void unchanged(

@@ -3,7 +3,8 @@ package io.operatorlib.testing.apiserver.internal.custom;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import io.operatorlib.testing.apiserver.internal.schema.MetadataRules;
 import io.operatorlib.testing.apiserver.internal.schema.Names;
@@ -51,13 +52,13 @@ final class EmbeddedRules {
             String at = path.child(field).toString();
             if (value == null) {
                 causes.add(Cause.required(at, ""));
-            } else if (!Json.isString(value)) {
+            } else if (!JsonValues.isString(value)) {
                 causes.add(Cause.invalid(at, value, "must be a string"));
             } else if (value.getAsString().isEmpty()) {
                 causes.add(Cause.invalid(at, value, "must not be empty"));
             }
         }
-        String kind = Json.string(object, "kind");
+        String kind = JsonValues.isString(object.get("kind")) ? Json.text(object, "kind") : "";
         List<String> errors = kind.isEmpty() ? List.of() : Names.label1035(kind.toLowerCase(Locale.ROOT));
         if (!errors.isEmpty()) {
             causes.add(Cause.invalid(
@@ -67,10 +68,10 @@ final class EmbeddedRules {
         }
         if (object.get("metadata") instanceof JsonObject metadata) {
             JsonObject named = metadata.deepCopy();
-            if (Json.string(named, "name").isEmpty()) {
+            if (Json.text(named, "name").isEmpty()) {
                 named.addProperty("name", "any");
             }
-            boolean namespaced = !Json.string(named, "namespace").isEmpty();
+            boolean namespaced = !Json.text(named, "namespace").isEmpty();
             causes.addAll(new MetadataRules(Names.Form.PATH_SEGMENT, namespaced).create(named, path.child("metadata")));
         }
     }

@@ -4,7 +4,8 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import io.operatorlib.testing.apiserver.internal.schema.Go;
 import java.util.ArrayList;
@@ -22,9 +23,9 @@ record ScalePaths(String spec, String status, String selector) {
         return scale.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ScalePaths(
-                        Json.string(scale, "specReplicasPath"),
-                        Json.string(scale, "statusReplicasPath"),
-                        Json.string(scale, "labelSelectorPath")));
+                        Json.text(scale, "specReplicasPath"),
+                        Json.text(scale, "statusReplicasPath"),
+                        Json.text(scale, "labelSelectorPath")));
     }
 
     List<Cause> validate(JsonObject object) {
@@ -41,7 +42,7 @@ record ScalePaths(String spec, String status, String selector) {
             var found = look(object, selector);
             if (found.obstacle() != null) {
                 causes.add(Cause.invalid(selector, "", found.error(selector)));
-            } else if (found.value() != null && !Json.isString(found.value())) {
+            } else if (found.value() != null && !JsonValues.isString(found.value())) {
                 causes.add(Cause.invalid(selector, "", accessorError(selector, found.value(), "string")));
             }
         }
@@ -54,7 +55,7 @@ record ScalePaths(String spec, String status, String selector) {
             causes.add(Cause.invalid(path, new JsonPrimitive(0), found.error(path)));
         } else if (found.value() != null) {
             JsonElement value = found.value();
-            if (!Json.type(value).equals("integer")) {
+            if (!JsonValues.type(value).equals("integer")) {
                 causes.add(Cause.invalid(path, new JsonPrimitive(0), accessorError(path, value, "int64")));
             } else if (value.getAsLong() < 0) {
                 causes.add(Cause.invalid(path, value, "should be a non-negative integer"));
@@ -105,7 +106,7 @@ record ScalePaths(String spec, String status, String selector) {
     }
 
     private static String goType(JsonElement value) {
-        return switch (Json.type(value)) {
+        return switch (JsonValues.type(value)) {
             case "object" -> "map[string]interface {}";
             case "array" -> "[]interface {}";
             case "string" -> "string";

@@ -4,7 +4,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import io.operatorlib.testing.apiserver.internal.schema.Checks;
 import io.operatorlib.testing.apiserver.internal.schema.Path;
@@ -98,7 +99,7 @@ final class StructuralRules {
     }
 
     private void type(JsonObject schema, Path path, Level level) {
-        String type = Json.string(schema, "type");
+        String type = Json.text(schema, "type");
         boolean preserve = Json.flag(schema, "x-kubernetes-preserve-unknown-fields");
         boolean intOrString = Json.flag(schema, "x-kubernetes-int-or-string");
         boolean embedded = Json.flag(schema, "x-kubernetes-embedded-resource");
@@ -151,7 +152,7 @@ final class StructuralRules {
         });
         if (schema.get("items") instanceof JsonObject items) {
             node(items, path.child("items"), Level.ITEM);
-        } else if (Json.string(schema, "type").equals("array")) {
+        } else if (Json.text(schema, "type").equals("array")) {
             checks.required(path.child("items"), "must be specified");
         }
     }
@@ -173,9 +174,9 @@ final class StructuralRules {
     }
 
     private void lists(JsonObject schema, Path path) {
-        String listType = Json.string(schema, "x-kubernetes-list-type");
-        String type = Json.string(schema, "type");
-        List<String> keys = Json.strings(schema, "x-kubernetes-list-map-keys");
+        String listType = Json.text(schema, "x-kubernetes-list-type");
+        String type = Json.text(schema, "type");
+        List<String> keys = JsonValues.strings(schema, "x-kubernetes-list-map-keys");
         JsonObject items = Json.object(schema, "items");
         if (!listType.isEmpty()) {
             if (!type.equals("array")) {
@@ -187,11 +188,11 @@ final class StructuralRules {
             checks.required(
                     path.child("x-kubernetes-list-type"), "must be map if x-kubernetes-list-map-keys is non-empty");
         }
-        if (listType.equals("set") && Set.of("object", "array").contains(Json.string(items, "type"))) {
+        if (listType.equals("set") && Set.of("object", "array").contains(Json.text(items, "type"))) {
             String field =
-                    Json.string(items, "type").equals("object") ? "x-kubernetes-map-type" : "x-kubernetes-list-type";
+                    Json.text(items, "type").equals("object") ? "x-kubernetes-map-type" : "x-kubernetes-list-type";
             JsonElement given = items.get(field);
-            if (!Json.string(items, field).equals("atomic")) {
+            if (!Json.text(items, field).equals("atomic")) {
                 checks.invalid(
                         path.child("items", field),
                         given,
@@ -201,7 +202,7 @@ final class StructuralRules {
         if (listType.equals("map")) {
             listMap(schema, path, keys, items);
         }
-        String mapType = Json.string(schema, "x-kubernetes-map-type");
+        String mapType = Json.text(schema, "x-kubernetes-map-type");
         if (!mapType.isEmpty()) {
             if (!type.equals("object")) {
                 checks.invalid(path.child("type"), type, "must be object if x-kubernetes-map-type is specified");
@@ -215,10 +216,10 @@ final class StructuralRules {
         if (keys.isEmpty()) {
             checks.required(at, "must not be empty if x-kubernetes-list-type is map");
         }
-        if (!Json.string(items, "type").equals("object")) {
+        if (!Json.text(items, "type").equals("object")) {
             checks.invalid(
                     path.child("items", "type"),
-                    Json.string(items, "type"),
+                    Json.text(items, "type"),
                     "must be object if parent array's x-kubernetes-list-type is map");
             return;
         }
@@ -226,7 +227,7 @@ final class StructuralRules {
             checks.invalid(at, schema.get("x-kubernetes-list-map-keys"), "must not contain duplicate entries");
         }
         JsonObject properties = Json.object(items, "properties");
-        List<String> required = Json.strings(items, "required");
+        List<String> required = JsonValues.strings(items, "required");
         for (String key : keys) {
             if (!properties.has(key)) {
                 checks.invalid(
@@ -255,8 +256,8 @@ final class StructuralRules {
 
     private static boolean isIntOrString(List<JsonObject> schemas) {
         return schemas.size() == 2
-                && Json.string(schemas.get(0), "type").equals("integer")
-                && Json.string(schemas.get(1), "type").equals("string");
+                && Json.text(schemas.get(0), "type").equals("integer")
+                && Json.text(schemas.get(1), "type").equals("string");
     }
 
     private void nested(JsonObject schema, Path path) {
@@ -282,7 +283,7 @@ final class StructuralRules {
     }
 
     private void pattern(JsonObject schema, Path path) {
-        String pattern = Json.string(schema, "pattern");
+        String pattern = Json.text(schema, "pattern");
         try {
             Pattern.compile(pattern);
         } catch (PatternSyntaxException e) {

@@ -2,8 +2,9 @@ package io.operatorlib.testing.apiserver.internal.errors;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ public final class ApiError extends RuntimeException {
     }
 
     public String reason() {
-        return Json.string(status, "reason");
+        return Json.text(status, "reason");
     }
 
     public int code() {
@@ -263,9 +264,9 @@ public final class ApiError extends RuntimeException {
 
     /** An admission webhook refuses the request. */
     public static ApiError denied(String webhook, JsonObject status) {
-        String reason = Json.string(status, "reason");
-        String why = Json.string(status, "message").isEmpty() ? reason : Json.string(status, "message");
-        Long code = Json.integer(status, "code");
+        String reason = Json.text(status, "reason");
+        String why = Json.text(status, "message").isEmpty() ? reason : Json.text(status, "message");
+        Long code = JsonValues.integer(status, "code");
         return new ApiError(
                 code == null || code < 400 ? 400 : code.intValue(),
                 reason,

@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 import io.operatorlib.spi.ApiRequest;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.table.Tables;
 import java.util.List;
 import java.util.Optional;
@@ -100,13 +100,13 @@ final class ReplyForms {
     private record Rewritten(UnaryOperator<JsonObject> rewrite) implements Form {
         @Override
         public String answer(String json) {
-            JsonObject answer = Json.parseReply(json);
+            JsonObject answer = JsonValues.parseReply(json);
             return isStatus(answer) ? json : rewrite.apply(answer).toString();
         }
 
         @Override
         public String event(String json) {
-            JsonObject event = Json.parseReply(json);
+            JsonObject event = JsonValues.parseReply(json);
             JsonObject object = event.getAsJsonObject("object");
             if (isStatus(object)) {
                 return json;

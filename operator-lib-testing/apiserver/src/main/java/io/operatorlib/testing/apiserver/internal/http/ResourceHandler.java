@@ -8,7 +8,7 @@ import io.operatorlib.spi.ApiResponse;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -133,8 +133,8 @@ final class ResourceHandler {
 
     private static boolean isJson(String text) {
         try {
-            return Json.parse(text).value().isJsonObject();
-        } catch (Json.MalformedException _) {
+            return JsonValues.parse(text).value().isJsonObject();
+        } catch (JsonValues.MalformedException _) {
             return false;
         }
     }

@@ -4,8 +4,9 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import java.util.List;
 
@@ -51,7 +52,7 @@ final class Autoscalers {
         JsonObject spec = Json.object(object, "spec");
         JsonObject status = Json.object(object, "status");
         var others = new JsonArray();
-        for (JsonElement each : Json.array(spec, "metrics")) {
+        for (JsonElement each : JsonValues.array(spec, "metrics")) {
             JsonElement percentage = Json.object(cpu(each), "target").get("averageUtilization");
             if (percentage == null) {
                 others.add(each);
@@ -59,14 +60,14 @@ final class Autoscalers {
                 spec.add(CPU, percentage);
             }
         }
-        for (JsonElement each : Json.array(status, "currentMetrics")) {
+        for (JsonElement each : JsonValues.array(status, "currentMetrics")) {
             JsonElement percentage = Json.object(cpu(each), "current").get("averageUtilization");
             if (percentage != null) {
                 status.add(CURRENT_CPU, percentage);
             }
         }
         spec.add("metrics", others);
-        JsonObject annotations = Json.shallow(Json.object(Meta.of(object), "annotations"));
+        JsonObject annotations = JsonValues.shallow(Json.object(Meta.of(object), "annotations"));
         ANNOTATIONS.forEach(each -> {
             JsonElement value = Json.object(object, each.part()).remove(each.field());
             boolean empty = value == null || value.isJsonNull() || (value instanceof JsonArray list && list.isEmpty());
@@ -80,27 +81,27 @@ final class Autoscalers {
     /** What a metric says about the CPU of the pods; empty for another metric. */
     private static JsonObject cpu(JsonElement metric) {
         JsonObject resource = Json.object(metric.getAsJsonObject(), "resource");
-        return Json.string(resource, "name").equals("cpu") ? resource : new JsonObject();
+        return Json.text(resource, "name").equals("cpu") ? resource : new JsonObject();
     }
 
     /** The object in v2. */
     static JsonObject stored(JsonObject served) {
         JsonObject object = served.deepCopy();
-        JsonObject annotations = Json.shallow(Json.object(Meta.of(object), "annotations"));
+        JsonObject annotations = JsonValues.shallow(Json.object(Meta.of(object), "annotations"));
         ANNOTATIONS.forEach(each -> {
-            String text = Json.string(annotations, each.key());
+            String text = Json.text(annotations, each.key());
             annotations.remove(each.key());
             try {
                 if (!text.isEmpty() && object.get(each.part()) instanceof JsonObject part) {
-                    part.add(each.field(), Json.parse(text).value());
+                    part.add(each.field(), JsonValues.parse(text).value());
                 }
-            } catch (Json.MalformedException _) {
+            } catch (JsonValues.MalformedException _) {
                 // a real server ignores such an annotation, too
             }
         });
         JsonObject spec = Json.object(object, "spec");
         JsonElement percentage = spec.remove(CPU);
-        JsonArray metrics = Json.array(spec, "metrics").deepCopy();
+        JsonArray metrics = JsonValues.array(spec, "metrics").deepCopy();
         if (percentage != null || metrics.isEmpty()) {
             metrics.add(metric("target", percentage == null ? new JsonPrimitive(DEFAULT_CPU) : percentage));
         }

@@ -3,9 +3,10 @@ package io.operatorlib.testing.apiserver.internal.kinds;
 import com.google.common.base.Suppliers;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.apiserver.Webhooks;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Decoded;
 import io.operatorlib.testing.apiserver.internal.schema.KindRules;
 import io.operatorlib.testing.apiserver.internal.schema.RuleBook;
@@ -89,33 +90,33 @@ public final class Kinds {
     private List<ServedKind> versions(JsonObject definition) {
         JsonObject spec = Json.object(definition, "spec");
         JsonObject names = Json.object(spec, "names");
-        String kind = Json.string(names, "kind");
-        String listKind = Json.string(names, "listKind");
-        String singular = Json.string(names, "singular");
+        String kind = Json.text(names, "kind");
+        String listKind = Json.text(names, "listKind");
+        String singular = Json.text(names, "singular");
         var known = new TreeSet<String>();
-        for (JsonElement version : Json.array(spec, "versions")) {
-            known.add(Json.string(spec, "group") + "/" + Json.string(version.getAsJsonObject(), "name"));
+        for (JsonElement version : JsonValues.array(spec, "versions")) {
+            known.add(Json.text(spec, "group") + "/" + Json.text(version.getAsJsonObject(), "name"));
         }
         Supplier<KindRules> storage = Suppliers.memoize(() -> rules.custom(definition, storageVersion(spec)));
         var conversion = new ObjectVersions(
                 known, Json.object(spec, "conversion"), webhooks, object -> prune(storage.get(), object));
         var versions = new ArrayList<ServedKind>();
-        for (JsonElement element : Json.array(spec, "versions")) {
+        for (JsonElement element : JsonValues.array(spec, "versions")) {
             JsonObject version = element.getAsJsonObject();
             if (!isTrue(version, "served")) {
                 continue;
             }
-            String name = Json.string(version, "name");
+            String name = Json.text(version, "name");
             versions.add(new ServedKind(
-                    Json.string(spec, "group"),
+                    Json.text(spec, "group"),
                     name,
                     kind,
                     listKind.isEmpty() ? kind + "List" : listKind,
-                    Json.string(names, "plural"),
+                    Json.text(names, "plural"),
                     singular.isEmpty() ? kind.toLowerCase(Locale.ROOT) : singular,
-                    Json.strings(names, "shortNames"),
-                    Json.strings(names, "categories"),
-                    Json.string(spec, "scope").equals("Namespaced"),
+                    JsonValues.strings(names, "shortNames"),
+                    JsonValues.strings(names, "categories"),
+                    Json.text(spec, "scope").equals("Namespaced"),
                     storageVersion(spec),
                     List.copyOf(Json.object(version, "subresources").keySet()),
                     Optional.of(definition),
@@ -127,15 +128,15 @@ public final class Kinds {
 
     private static JsonObject prune(KindRules rules, JsonObject object) {
         return switch (rules.decode(object)) {
-            case Decoded.Read(var pruned, var _) -> Json.with(pruned, "metadata", object.get("metadata"));
+            case Decoded.Read(var pruned, var _) -> JsonValues.with(pruned, "metadata", object.get("metadata"));
             case Decoded.Refused _ -> object;
         };
     }
 
     private static String storageVersion(JsonObject spec) {
-        for (JsonElement version : Json.array(spec, "versions")) {
+        for (JsonElement version : JsonValues.array(spec, "versions")) {
             if (isTrue(version.getAsJsonObject(), "storage")) {
-                return Json.string(version.getAsJsonObject(), "name");
+                return Json.text(version.getAsJsonObject(), "name");
             }
         }
         return "";

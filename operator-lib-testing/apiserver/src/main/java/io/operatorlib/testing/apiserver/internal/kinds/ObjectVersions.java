@@ -3,8 +3,9 @@ package io.operatorlib.testing.apiserver.internal.kinds;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.Webhooks;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import java.io.IOException;
@@ -60,14 +61,14 @@ public final class ObjectVersions {
     /** Converts objects to a version; objects that have it already are returned unchanged. */
     public List<JsonObject> convert(String apiVersion, String kind, List<JsonObject> objects) {
         for (JsonObject object : objects) {
-            String from = Json.string(object, "apiVersion");
+            String from = Json.text(object, "apiVersion");
             if (!from.equals(apiVersion) && !known.contains(from)) {
                 throw ApiError.unforeseen("request to convert CR from an invalid group/version: " + from);
             }
         }
-        if (!Json.string(conversion, "strategy").equals("Webhook")) {
+        if (!Json.text(conversion, "strategy").equals("Webhook")) {
             return objects.stream()
-                    .map(object -> has(apiVersion, object) ? object : Json.with(object, "apiVersion", apiVersion))
+                    .map(object -> has(apiVersion, object) ? object : JsonValues.with(object, "apiVersion", apiVersion))
                     .toList();
         }
         var others = new JsonArray();
@@ -75,7 +76,7 @@ public final class ObjectVersions {
         if (others.isEmpty()) {
             return objects;
         }
-        String from = Json.string(others.get(0).getAsJsonObject(), "apiVersion");
+        String from = Json.text(others.get(0).getAsJsonObject(), "apiVersion");
         String failure = "conversion webhook for " + from + ", Kind=" + kind + " failed: ";
         List<JsonElement> answer = ask(apiVersion, others, failure).asList();
         if (answer.size() != others.size()) {
@@ -98,7 +99,7 @@ public final class ObjectVersions {
     }
 
     private static boolean has(String apiVersion, JsonObject object) {
-        return Json.string(object, "apiVersion").equals(apiVersion);
+        return Json.text(object, "apiVersion").equals(apiVersion);
     }
 
     private JsonArray ask(String apiVersion, JsonArray objects, String failure) {
@@ -113,36 +114,35 @@ public final class ObjectVersions {
         review.add("request", request);
         JsonObject response;
         try {
-            String text = webhooks.get()
-                    .ask(Json.object(Json.object(conversion, "webhook"), "clientConfig"), review.toString());
-            JsonElement answer = Json.parse(text).value();
+            String text = webhooks.get().ask(Json.object(conversion, "webhook", "clientConfig"), review.toString());
+            JsonElement answer = JsonValues.parse(text).value();
             if (!(answer instanceof JsonObject object)
-                    || !Json.string(object, "kind").equals("ConversionReview")) {
+                    || !Json.text(object, "kind").equals("ConversionReview")) {
                 throw ApiError.unforeseen(failure + "the answer is no ConversionReview");
             }
             response = Json.object(object, "response");
-        } catch (IOException | Json.MalformedException e) {
+        } catch (IOException | JsonValues.MalformedException e) {
             throw ApiError.unforeseen(failure + e.getMessage());
         }
-        if (!Json.string(response, "uid").equals(Json.string(request, "uid"))) {
+        if (!Json.text(response, "uid").equals(Json.text(request, "uid"))) {
             throw ApiError.unforeseen(failure + "the answer is to another request");
         }
         JsonObject result = Json.object(response, "result");
-        if (!Json.string(result, "status").equals("Success")) {
-            throw ApiError.unforeseen(failure + Json.string(result, "message"));
+        if (!Json.text(result, "status").equals("Success")) {
+            throw ApiError.unforeseen(failure + Json.text(result, "message"));
         }
-        return Json.array(response, "convertedObjects");
+        return JsonValues.array(response, "convertedObjects");
     }
 
     private static JsonObject checked(JsonObject before, JsonElement answer, String apiVersion, String failure) {
         if (!(answer instanceof JsonObject after)
                 || !has(apiVersion, after)
-                || !Json.string(after, "kind").equals(Json.string(before, "kind"))) {
+                || !Json.text(after, "kind").equals(Json.text(before, "kind"))) {
             throw ApiError.unforeseen(failure + "the answer has an object of another version or kind");
         }
-        JsonObject metadata = Json.shallow(Meta.of(before));
+        JsonObject metadata = JsonValues.shallow(Meta.of(before));
         for (String name : SAME) {
-            if (!Json.string(Meta.of(after), name).equals(Json.string(metadata, name))) {
+            if (!Json.text(Meta.of(after), name).equals(Json.text(metadata, name))) {
                 throw ApiError.unforeseen(failure + "metadata." + name + " was changed");
             }
         }
@@ -154,6 +154,6 @@ public final class ObjectVersions {
                 metadata.add(name, given);
             }
         }
-        return Json.with(after, "metadata", metadata);
+        return JsonValues.with(after, "metadata", metadata);
     }
 }

@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.FieldSchema;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class ApplyMerge {
         if (wanted.list()) {
             return mergedList(present, wanted);
         }
-        JsonObject merged = Json.shallow((JsonObject) java.util.Objects.requireNonNull(live));
+        JsonObject merged = JsonValues.shallow((JsonObject) java.util.Objects.requireNonNull(live));
         ((JsonObject) applied).asMap().forEach((name, value) -> {
             if (value.isJsonNull()) {
                 merged.remove(name);

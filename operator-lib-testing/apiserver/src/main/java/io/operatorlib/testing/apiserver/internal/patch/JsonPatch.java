@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,19 +46,19 @@ public final class JsonPatch {
     }
 
     private static JsonElement applied(JsonElement document, JsonObject step) {
-        String path = Json.string(step, "path");
-        return switch (Json.string(step, "op")) {
+        String path = Json.text(step, "path");
+        return switch (Json.text(step, "op")) {
             case "add" -> add(document, path, value(step));
             case "remove" -> remove(document, path);
             case "replace" -> replace(document, path, value(step));
             case "test" -> test(document, path, value(step));
             case "move" -> {
-                String from = Json.string(step, "from");
+                String from = Json.text(step, "from");
                 JsonElement moved = find(document, from);
                 yield add(remove(document, from), path, moved);
             }
             case "copy" ->
-                add(document, path, find(document, Json.string(step, "from")).deepCopy());
+                add(document, path, find(document, Json.text(step, "from")).deepCopy());
             default -> throw ApiError.unprocessable();
         };
     }

@@ -2,7 +2,7 @@ package io.operatorlib.testing.apiserver.internal.patch;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import org.jspecify.annotations.Nullable;
 
 /** Merge patches (RFC 7396). */
@@ -11,7 +11,7 @@ public final class MergePatch {
 
     /** Merges the patch into a copy of the target. */
     public static JsonObject apply(JsonObject target, JsonObject patch) {
-        JsonObject merged = Json.shallow(target);
+        JsonObject merged = JsonValues.shallow(target);
         patch.asMap().forEach((name, change) -> {
             if (change.isJsonNull()) {
                 merged.remove(name);

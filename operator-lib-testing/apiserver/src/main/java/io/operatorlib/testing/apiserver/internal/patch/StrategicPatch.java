@@ -3,7 +3,8 @@ package io.operatorlib.testing.apiserver.internal.patch;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.schema.FieldSchema;
 import io.operatorlib.testing.apiserver.internal.schema.FieldSchema.PatchStrategy;
@@ -27,25 +28,25 @@ public final class StrategicPatch {
 
     /** Merges the patch into a copy of the target. */
     public static JsonObject apply(JsonObject target, JsonObject patch, FieldSchema schema) {
-        switch (Json.string(patch, DIRECTIVE)) {
+        switch (Json.text(patch, DIRECTIVE)) {
             case "replace" -> {
-                return Json.with(patch, DIRECTIVE, (JsonElement) null);
+                return JsonValues.with(patch, DIRECTIVE, (JsonElement) null);
             }
             case "delete" -> {
                 return new JsonObject();
             }
             case "", "merge" -> {}
-            default -> throw ApiError.badRequest("Unknown patch type found: " + Json.string(patch, DIRECTIVE));
+            default -> throw ApiError.badRequest("Unknown patch type found: " + Json.text(patch, DIRECTIVE));
         }
-        JsonObject merged = Json.shallow(target);
+        JsonObject merged = JsonValues.shallow(target);
         if (patch.has(RETAIN)) {
-            List<String> retained = Json.strings(patch, RETAIN);
+            List<String> retained = JsonValues.strings(patch, RETAIN);
             merged.keySet().retainAll(retained);
         }
         patch.asMap().forEach((name, change) -> {
             if (name.startsWith(DELETE)) {
                 String field = name.substring(DELETE.length());
-                merged.add(field, without(Json.array(merged, field), change));
+                merged.add(field, without(JsonValues.array(merged, field), change));
             } else if (!name.startsWith("$")) {
                 member(merged, name, change, schema.field(name));
             }
@@ -67,7 +68,7 @@ public final class StrategicPatch {
         } else if (change instanceof JsonObject patch) {
             object(merged, name, patch, schema);
         } else if (change instanceof JsonArray patch && merges(schema)) {
-            merged.add(name, list(Json.array(merged, name), patch, schema));
+            merged.add(name, list(JsonValues.array(merged, name), patch, schema));
         } else {
             merged.add(name, change);
         }
@@ -79,7 +80,7 @@ public final class StrategicPatch {
             return;
         }
         JsonObject result = apply(Json.object(merged, name), patch, schema);
-        if (Json.string(patch, DIRECTIVE).equals("delete")) {
+        if (Json.text(patch, DIRECTIVE).equals("delete")) {
             merged.remove(name);
         } else {
             merged.add(name, result);
@@ -122,7 +123,7 @@ public final class StrategicPatch {
         boolean replace = false;
         for (JsonElement element : patch) {
             replace |= element instanceof JsonObject item
-                    && Json.string(item, DIRECTIVE).equals("replace");
+                    && Json.text(item, DIRECTIVE).equals("replace");
         }
         if (!replace) {
             target.forEach(item -> items.put(key(item, key), item));
@@ -131,7 +132,7 @@ public final class StrategicPatch {
             if (!(element instanceof JsonObject item)) {
                 throw ApiError.badRequest("an element of a list that merges by " + key + " is not an object");
             }
-            String directive = Json.string(item, DIRECTIVE);
+            String directive = Json.text(item, DIRECTIVE);
             if (item.has(key)) {
                 merge(items, item, key, directive, schema);
             } else if (directive.isEmpty()) {

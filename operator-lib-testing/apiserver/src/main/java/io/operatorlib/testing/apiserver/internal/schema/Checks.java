@@ -3,7 +3,8 @@ package io.operatorlib.testing.apiserver.internal.schema;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class Checks {
     }
 
     public boolean present(JsonObject object, String field, Path path, String detail) {
-        boolean present = !Json.string(object, field).isEmpty();
+        boolean present = !Json.text(object, field).isEmpty();
         if (!present) {
             required(path.child(field), detail);
         }
@@ -71,7 +72,7 @@ public final class Checks {
 
     /** An optional text with a fixed set of values. */
     public void supported(JsonObject object, String field, Path path, List<String> supported) {
-        String value = Json.string(object, field);
+        String value = Json.text(object, field);
         if (!value.isEmpty()) {
             supported(value, path.child(field), supported);
         }
@@ -84,7 +85,7 @@ public final class Checks {
     }
 
     public void nonNegative(JsonObject object, String field, Path path) {
-        Long value = Json.integer(object, field);
+        Long value = JsonValues.integer(object, field);
         if (value != null && value < 0) {
             invalid(path.child(field), object.get(field), "must be greater than or equal to 0");
         }
@@ -110,7 +111,7 @@ public final class Checks {
 
     /** A port's number or name. */
     public void portOrName(@Nullable JsonElement port, Path path) {
-        if (port != null && Json.isString(port)) {
+        if (port != null && JsonValues.isString(port)) {
             invalid(path, port.getAsString(), Names.port(port.getAsString()));
         } else {
             port(port, path);
@@ -124,7 +125,7 @@ public final class Checks {
     /** A non-negative number or percentage. */
     public void amount(JsonObject object, String field, Path path) {
         JsonElement value = object.get(field);
-        if (value != null && Json.isString(value)) {
+        if (value != null && JsonValues.isString(value)) {
             if (!value.getAsString().matches("[0-9]+%")) {
                 invalid(path.child(field), value, PERCENT);
             }
@@ -143,8 +144,8 @@ public final class Checks {
     }
 
     private void expression(JsonObject expression, Path path) {
-        List<String> values = Json.strings(expression, "values");
-        String operator = Json.string(expression, "operator");
+        List<String> values = JsonValues.strings(expression, "values");
+        String operator = Json.text(expression, "operator");
         switch (operator) {
             case "In", "NotIn" -> {
                 if (values.isEmpty()) {
@@ -159,7 +160,7 @@ public final class Checks {
             }
             default -> invalid(path.child("operator"), operator, "not a valid selector operator");
         }
-        String key = Json.string(expression, "key");
+        String key = Json.text(expression, "key");
         invalid(path.child("key"), key, Names.qualified(key));
         for (int i = 0; i < values.size(); i++) {
             invalid(path.child("values").index(i), values.get(i), Names.labelValue(values.get(i)));

@@ -7,7 +7,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
 import java.util.List;
 import java.util.Locale;
 
@@ -69,7 +69,7 @@ public final class GoStructs {
         for (JsonObject claim : claims) {
             JsonObject spec = Json.object(claim, "spec").deepCopy();
             spec.add("resources", toStruct(Json.object(spec, "resources"), "limits", "requests"));
-            spec.addProperty("volumeName", Json.string(spec, "volumeName"));
+            spec.addProperty("volumeName", Json.text(spec, "volumeName"));
             JsonObject struct = Json.object(claim, "metadata").deepCopy();
             struct.add(
                     "Spec",
@@ -121,7 +121,7 @@ public final class GoStructs {
         var shown = new JsonArray();
         for (JsonObject version : versions) {
             var struct = new JsonObject();
-            struct.addProperty("Name", Json.string(version, "name"));
+            struct.addProperty("Name", Json.text(version, "name"));
             struct.addProperty("Served", Json.flag(version, "served"));
             struct.addProperty("Storage", Json.flag(version, "storage"));
             struct.addProperty("Deprecated", Json.flag(version, "deprecated"));
@@ -158,7 +158,7 @@ public final class GoStructs {
     private static JsonObject ownerShown(JsonObject owner) {
         var shown = new JsonObject();
         for (String field : List.of("apiVersion", "kind", "name", "uid")) {
-            shown.addProperty(field, Json.string(owner, field));
+            shown.addProperty(field, Json.text(owner, field));
         }
         for (String field : List.of("controller", "blockOwnerDeletion")) {
             if (owner.has(field)) {

@@ -4,7 +4,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -30,17 +31,17 @@ public record MetadataRules(Names.Form names, boolean namespaced) {
 
     public List<Cause> create(JsonObject metadata, Path path) {
         List<Cause> causes = new ArrayList<>();
-        String prefix = Json.string(metadata, "generateName");
+        String prefix = Json.text(metadata, "generateName");
         if (!prefix.isEmpty()) {
             object(causes, path.child("generateName"), prefix, names.prefixErrors(prefix));
         }
-        String name = Json.string(metadata, "name");
+        String name = Json.text(metadata, "name");
         if (name.isEmpty()) {
             causes.add(Cause.required(path.child("name").toString(), "name or generateName is required"));
         } else {
             object(causes, path.child("name"), name, names.errors(name));
         }
-        String namespace = Json.string(metadata, "namespace");
+        String namespace = Json.text(metadata, "namespace");
         if (namespaced && namespace.isEmpty()) {
             causes.add(Cause.required(path.child("namespace").toString(), ""));
         } else if (namespaced) {
@@ -56,9 +57,9 @@ public record MetadataRules(Names.Form names, boolean namespaced) {
     public List<Cause> update(JsonObject metadata, JsonObject old) {
         Path path = Path.of("metadata");
         List<Cause> causes = new ArrayList<>();
-        if (Json.has(old, "deletionTimestamp")) {
-            Set<String> added = new TreeSet<>(Json.strings(metadata, "finalizers"));
-            added.removeAll(Json.strings(old, "finalizers"));
+        if (JsonValues.has(old, "deletionTimestamp")) {
+            Set<String> added = new TreeSet<>(JsonValues.strings(metadata, "finalizers"));
+            added.removeAll(JsonValues.strings(old, "finalizers"));
             if (!added.isEmpty()) {
                 String list = added.stream().map(Go::quote).collect(Collectors.joining(", ", "[]string{", "}"));
                 causes.add(Cause.forbidden(
@@ -66,7 +67,7 @@ public record MetadataRules(Names.Form names, boolean namespaced) {
                         "no new finalizers can be added if the object is being deleted, found new finalizers " + list));
             }
         }
-        if (Json.integer(metadata, "generation", 0) < Json.integer(old, "generation", 0)) {
+        if (Json.number(0, metadata, "generation") < Json.number(0, old, "generation")) {
             causes.add(Cause.invalid(
                     path.child("generation").toString(), metadata.get("generation"), "must not be decremented"));
         }
@@ -83,8 +84,8 @@ public record MetadataRules(Names.Form names, boolean namespaced) {
 
     /** The warnings about new finalizers of custom resources. */
     public static List<String> finalizerWarnings(JsonObject metadata, JsonObject old) {
-        Set<String> added = new TreeSet<>(Json.strings(metadata, "finalizers"));
-        added.removeAll(Json.strings(old, "finalizers"));
+        Set<String> added = new TreeSet<>(JsonValues.strings(metadata, "finalizers"));
+        added.removeAll(JsonValues.strings(old, "finalizers"));
         List<String> warnings = new ArrayList<>();
         for (String finalizer : added) {
             String start = "metadata.finalizers: " + Go.quote(finalizer) + ": ";
@@ -116,7 +117,7 @@ public record MetadataRules(Names.Form names, boolean namespaced) {
         List<Cause> causes = new ArrayList<>();
         for (String key : labels.keySet()) {
             object(causes, path, key, Names.qualified(key));
-            String value = Json.string(labels, key);
+            String value = Json.text(labels, key);
             object(causes, path, value, Names.labelValue(value));
         }
         return causes;
@@ -126,7 +127,7 @@ public record MetadataRules(Names.Form names, boolean namespaced) {
         int length = 0;
         for (String key : annotations.keySet()) {
             object(causes, path, key, Names.annotation(key));
-            length += key.length() + Json.string(annotations, key).length();
+            length += key.length() + Json.text(annotations, key).length();
         }
         if (length > ANNOTATIONS_LENGTH) {
             causes.add(Causes.tooLong(path.toString(), ANNOTATIONS_LENGTH));
@@ -138,20 +139,20 @@ public record MetadataRules(Names.Form names, boolean namespaced) {
         List<JsonObject> owners = Json.objects(metadata, "ownerReferences");
         for (int i = 0; i < owners.size(); i++) {
             JsonObject owner = owners.get(i);
-            String apiVersion = Json.string(owner, "apiVersion");
+            String apiVersion = Json.text(owner, "apiVersion");
             for (String field : List.of("apiVersion", "kind", "name", "uid")) {
-                if (Json.string(owner, field).isEmpty()) {
+                if (Json.text(owner, field).isEmpty()) {
                     causes.add(Cause.required(path.index(i).child(field).toString(), "must not be empty"));
                 }
             }
-            if (apiVersion.equals("v1") && Json.string(owner, "kind").equals("Event")) {
+            if (apiVersion.equals("v1") && Json.text(owner, "kind").equals("Event")) {
                 causes.add(Causes.invalidAs(
                         path.index(i).toString(),
                         GoStructs.owner(owner),
                         "/v1, Kind=Event is disallowed from being an owner"));
             }
             if (Json.flag(owner, "controller")) {
-                String name = Json.string(owner, "kind") + "/" + Json.string(owner, "name");
+                String name = Json.text(owner, "kind") + "/" + Json.text(owner, "name");
                 if (!controller.isEmpty()) {
                     causes.add(Causes.invalidAs(
                             path.toString(),
@@ -165,7 +166,7 @@ public record MetadataRules(Names.Form names, boolean namespaced) {
     }
 
     private static void finalizers(List<Cause> causes, JsonObject metadata, Path path) {
-        List<String> finalizers = Json.strings(metadata, "finalizers");
+        List<String> finalizers = JsonValues.strings(metadata, "finalizers");
         for (String finalizer : finalizers) {
             object(causes, path, finalizer, Names.qualified(finalizer));
         }

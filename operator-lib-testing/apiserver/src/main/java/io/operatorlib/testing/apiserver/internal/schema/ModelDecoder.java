@@ -5,7 +5,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -52,7 +53,9 @@ public final class ModelDecoder {
 
     /** An object that can be decoded, without nulls and unknown fields. Empty values and quantities stay as they were sent. */
     public static JsonObject knownFields(Schema schema, JsonObject sent) {
-        return Json.object(new ModelDecoder(false).value(schema, sent, Path.ROOT, "", schema));
+        return new ModelDecoder(false).value(schema, sent, Path.ROOT, "", schema) instanceof JsonObject known
+                ? known
+                : new JsonObject();
     }
 
     /** The start of an error message. */
@@ -89,7 +92,8 @@ public final class ModelDecoder {
             return value;
         }
         if (schema.extensions().intOrString()) {
-            boolean fits = Json.type(value).equals("string") || Json.type(value).equals("integer");
+            boolean fits = JsonValues.type(value).equals("string")
+                    || JsonValues.type(value).equals("integer");
             return fits ? value : refuse(value, where, owner, "int32");
         }
         return switch (schema.type()) {
@@ -146,7 +150,7 @@ public final class ModelDecoder {
         if (PLAIN.contains(name)) {
             return value.getAsString().equals("false") || value.getAsString().equals("0");
         }
-        return Json.isString(value)
+        return JsonValues.isString(value)
                 && value.getAsString().isEmpty()
                 && !POINTERS.contains(name)
                 && field.defaultValue().isEmpty();
@@ -172,7 +176,7 @@ public final class ModelDecoder {
     }
 
     private @Nullable JsonElement scalar(Schema schema, JsonElement value, String where, Schema owner) {
-        String actual = Json.type(value);
+        String actual = JsonValues.type(value);
         switch (schema.format()) {
             case "quantity" -> {
                 return normalize ? quantity(value) : value;
@@ -211,7 +215,7 @@ public final class ModelDecoder {
     }
 
     private @Nullable JsonElement time(JsonElement value, String layout, String where, Schema owner) {
-        if (!Json.isString(value)) {
+        if (!JsonValues.isString(value)) {
             return refuse(value, where, owner, "string");
         }
         String text = value.getAsString();
@@ -247,7 +251,7 @@ public final class ModelDecoder {
     }
 
     private @Nullable JsonElement refuse(JsonElement value, String where, Schema owner, String goType) {
-        String actual = Json.type(value);
+        String actual = JsonValues.type(value);
         String what = switch (actual) {
             case "integer", "number" ->
                 goType.startsWith("int") || goType.startsWith("float") ? "number " + number(value) : "number";

@@ -5,7 +5,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Schema.Children;
 import io.operatorlib.testing.apiserver.internal.schema.Schema.Extensions;
 import io.operatorlib.testing.apiserver.internal.schema.Schema.Limits;
@@ -25,9 +26,9 @@ public final class SchemaReader {
 
     public static Schema read(JsonObject json) {
         return new Schema(
-                Json.string(json, "type"),
-                Json.string(json, "format"),
-                Json.string(json, "description"),
+                Json.text(json, "type"),
+                Json.text(json, "format"),
+                Json.text(json, "description"),
                 Json.flag(json, "nullable"),
                 Optional.ofNullable(json.get("default")),
                 children(json),
@@ -49,21 +50,21 @@ public final class SchemaReader {
 
     private static Limits limits(JsonObject json) {
         return new Limits(
-                Json.decimal(json, "maximum"),
+                JsonValues.decimal(json, "maximum"),
                 Json.flag(json, "exclusiveMaximum"),
-                Json.decimal(json, "minimum"),
+                JsonValues.decimal(json, "minimum"),
                 Json.flag(json, "exclusiveMinimum"),
-                Json.decimal(json, "multipleOf"),
-                Json.integer(json, "maxLength"),
-                Json.integer(json, "minLength"),
-                pattern(Json.string(json, "pattern")),
-                Json.integer(json, "maxItems"),
-                Json.integer(json, "minItems"),
+                JsonValues.decimal(json, "multipleOf"),
+                JsonValues.integer(json, "maxLength"),
+                JsonValues.integer(json, "minLength"),
+                pattern(Json.text(json, "pattern")),
+                JsonValues.integer(json, "maxItems"),
+                JsonValues.integer(json, "minItems"),
                 Json.flag(json, "uniqueItems"),
-                Json.integer(json, "maxProperties"),
-                Json.integer(json, "minProperties"),
-                Json.strings(json, "required"),
-                List.copyOf(Json.array(json, "enum").asList()));
+                JsonValues.integer(json, "maxProperties"),
+                JsonValues.integer(json, "minProperties"),
+                JsonValues.strings(json, "required"),
+                List.copyOf(JsonValues.array(json, "enum").asList()));
     }
 
     /** Invalid patterns are rejected with the definition; here they are ignored. */
@@ -77,14 +78,14 @@ public final class SchemaReader {
 
     private static Extensions extensions(JsonObject json) {
         List<Rule> rules = new ArrayList<>();
-        for (JsonElement element : Json.array(json, "x-kubernetes-validations")) {
+        for (JsonElement element : JsonValues.array(json, "x-kubernetes-validations")) {
             if (element instanceof JsonObject rule) {
                 rules.add(new Rule(
-                        Json.string(rule, "rule"),
-                        Json.string(rule, "message"),
-                        Json.string(rule, "messageExpression"),
-                        Json.string(rule, "reason"),
-                        Json.string(rule, "fieldPath"),
+                        Json.text(rule, "rule"),
+                        Json.text(rule, "message"),
+                        Json.text(rule, "messageExpression"),
+                        Json.text(rule, "reason"),
+                        Json.text(rule, "fieldPath"),
                         Json.flag(rule, "optionalOldSelf")));
             }
         }
@@ -92,9 +93,9 @@ public final class SchemaReader {
                 Json.flag(json, "x-kubernetes-preserve-unknown-fields"),
                 Json.flag(json, "x-kubernetes-embedded-resource"),
                 Json.flag(json, "x-kubernetes-int-or-string"),
-                Json.string(json, "x-kubernetes-list-type"),
-                Json.string(json, "x-kubernetes-map-type"),
-                Json.strings(json, "x-kubernetes-list-map-keys"),
+                Json.text(json, "x-kubernetes-list-type"),
+                Json.text(json, "x-kubernetes-map-type"),
+                JsonValues.strings(json, "x-kubernetes-list-map-keys"),
                 List.copyOf(rules),
                 "",
                 Set.of(),
@@ -106,7 +107,7 @@ public final class SchemaReader {
     }
 
     private static List<Schema> list(JsonObject json, String name) {
-        JsonArray array = Json.array(json, name);
+        JsonArray array = JsonValues.array(json, name);
         List<Schema> schemas = new ArrayList<>(array.size());
         for (JsonElement element : array) {
             if (element instanceof JsonObject object) {

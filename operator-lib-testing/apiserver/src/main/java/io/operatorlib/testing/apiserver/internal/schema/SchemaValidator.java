@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.schema.Schema.Limits;
 import io.operatorlib.testing.apiserver.internal.schema.Schema.Logic;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public final class SchemaValidator {
 
     private Findings check(Schema schema, JsonElement value, Path path, @Nullable JsonElement old) {
         var found = new Findings();
-        String type = Json.type(value);
+        String type = JsonValues.type(value);
         if (type.equals("null")) {
             checkNull(schema, path, found);
             checkValues(schema.limits(), value, path, found);
@@ -250,7 +250,7 @@ public final class SchemaValidator {
 
     private void checkNumber(Limits limits, JsonPrimitive value, Path path, Findings found) {
         double number = value.getAsDouble();
-        boolean whole = Json.isInteger(value);
+        boolean whole = JsonValues.isInteger(value);
         if (limits.multipleOf() != null && !isMultiple(number, limits.multipleOf())) {
             found.add(invalid(path, value, "should be a multiple of " + Go.number(limits.multipleOf())));
         }
@@ -283,7 +283,7 @@ public final class SchemaValidator {
         }
         List<String> supported = new ArrayList<>(limits.values().size());
         for (JsonElement allowed : limits.values()) {
-            supported.add(Json.isString(allowed) ? allowed.getAsString() : Go.json(allowed));
+            supported.add(JsonValues.isString(allowed) ? allowed.getAsString() : Go.json(allowed));
         }
         found.add(Causes.unsupported(field(path), value, supported));
     }

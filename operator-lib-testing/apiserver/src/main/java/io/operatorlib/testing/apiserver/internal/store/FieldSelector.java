@@ -3,8 +3,9 @@ package io.operatorlib.testing.apiserver.internal.store;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import java.util.List;
 import java.util.function.Predicate;
@@ -101,11 +102,11 @@ final class FieldSelector {
     private static List<String> customFields(ServedKind kind) {
         var fields = new java.util.ArrayList<String>();
         JsonObject spec = Json.object(kind.definition().orElseThrow(), "spec");
-        for (JsonElement version : Json.array(spec, "versions")) {
-            if (Json.string(version.getAsJsonObject(), "name").equals(kind.version())) {
-                Json.array(version.getAsJsonObject(), "selectableFields")
+        for (JsonElement version : JsonValues.array(spec, "versions")) {
+            if (Json.text(version.getAsJsonObject(), "name").equals(kind.version())) {
+                JsonValues.array(version.getAsJsonObject(), "selectableFields")
                         .forEach(field -> fields.add(
-                                Json.string(field.getAsJsonObject(), "jsonPath").substring(1)));
+                                Json.text(field.getAsJsonObject(), "jsonPath").substring(1)));
             }
         }
         return fields;
@@ -116,10 +117,10 @@ final class FieldSelector {
             return value(object, List.of("involvedObject", path.get(1)));
         }
         if (path.equals(List.of("source"))) {
-            String component = Json.string(Json.object(object, "source"), "component");
-            return component.isEmpty() ? Json.string(object, "reportingComponent") : component;
+            String component = Json.text(object, "source", "component");
+            return component.isEmpty() ? Json.text(object, "reportingComponent") : component;
         }
-        if (Json.at(object, path) instanceof JsonPrimitive found) {
+        if (Json.at(object, path.toArray(String[]::new)) instanceof JsonPrimitive found) {
             return found.getAsString();
         }
         return switch (path.getLast()) {

@@ -66,7 +66,7 @@ final class BuiltInColumns {
      * @param resource the plural, with its group where it has one
      */
     static List<Column> of(String resource) {
-        return COLUMNS.getOrDefault(resource, ExtensionColumns.ALL.getOrDefault(resource, PLAIN));
+        return COLUMNS.getOrDefault(resource, PLAIN);
     }
 
     private static List<Column> withName(Column... further) {

@@ -5,8 +5,9 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import java.time.Instant;
 import java.util.List;
 
@@ -52,9 +53,9 @@ public record Tables(List<Column> columns, String includeObject, Instant now) {
                 && kind.getAsString().endsWith("List")) {
             for (JsonElement item : items) {
                 // the items of a built-in list have no type, without which kubectl cannot decode a row's object
-                JsonObject typed = Json.with(
+                JsonObject typed = JsonValues.with(
                         item.getAsJsonObject(), "kind", kind.getAsString().replaceFirst("List$", ""));
-                rows.add(row(Json.with(typed, "apiVersion", answer.get("apiVersion"))));
+                rows.add(row(JsonValues.with(typed, "apiVersion", answer.get("apiVersion"))));
             }
         } else {
             rows.add(row(answer));
@@ -79,11 +80,11 @@ public record Tables(List<Column> columns, String includeObject, Instant now) {
 
     /** A real server writes an Event's absent times as null, and kubectl refuses to sort by a field that no row has. */
     private static JsonObject withEventTimes(JsonObject object) {
-        if (!Json.string(object, "kind").equals("Event")
-                || !Json.string(object, "apiVersion").equals("v1")) {
+        if (!Json.text(object, "kind").equals("Event")
+                || !Json.text(object, "apiVersion").equals("v1")) {
             return object;
         }
-        JsonObject event = Json.shallow(object);
+        JsonObject event = JsonValues.shallow(object);
         List.of("firstTimestamp", "lastTimestamp", "eventTime")
                 .forEach(time -> event.asMap().putIfAbsent(time, JsonNull.INSTANCE));
         return event;

@@ -4,12 +4,13 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.selector.LabelSelector;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.ServedKind;
 import io.operatorlib.testing.apiserver.Webhooks;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.cel.MatchConditions;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
@@ -85,7 +86,7 @@ final class Admission {
                     if (!changed.equals(now)) {
                         outdated.or(called);
                     }
-                    called.set(i, Json.string(webhook, "reinvocationPolicy").equals("IfNeeded"));
+                    called.set(i, Json.text(webhook, "reinvocationPolicy").equals("IfNeeded"));
                     now = changed;
                 }
             }
@@ -124,7 +125,7 @@ final class Admission {
                 .list(resource + GROUP, "")
                 .objects()
                 .values()
-                .forEach(configuration -> Json.array(configuration.json(), "webhooks")
+                .forEach(configuration -> JsonValues.array(configuration.json(), "webhooks")
                         .forEach(webhook -> all.add(webhook.getAsJsonObject()))));
         return all;
     }
@@ -136,15 +137,15 @@ final class Admission {
     /** The version in which a webhook receives the objects; empty if none of its rules matches the request. */
     private Optional<String> version(JsonObject webhook, String operation) {
         ServedKind kind = request.orElseThrow().kind();
-        List<String> versions = Json.array(webhook, "rules").asList().stream()
+        List<String> versions = JsonValues.array(webhook, "rules").asList().stream()
                 .map(JsonElement::getAsJsonObject)
                 .filter(rule -> matches(rule, operation))
-                .flatMap(rule -> Json.strings(rule, "apiVersions").stream())
+                .flatMap(rule -> JsonValues.strings(rule, "apiVersions").stream())
                 .toList();
         if (versions.contains("*") || versions.contains(kind.version())) {
             return Optional.of(kind.version());
         }
-        return Json.string(webhook, "matchPolicy").equals("Exact")
+        return Json.text(webhook, "matchPolicy").equals("Exact")
                 ? Optional.empty()
                 : versions.stream().findFirst().map(other -> kind.custom() ? other : kind.version());
     }
@@ -167,16 +168,16 @@ final class Admission {
 
     private boolean matches(JsonObject rule, String operation) {
         Request its = request.orElseThrow();
-        String scope = Json.string(rule, "scope");
+        String scope = Json.text(rule, "scope");
         return contains(rule, "operations", operation)
                 && contains(rule, "apiGroups", its.kind().group())
-                && Json.strings(rule, "resources").stream().anyMatch(this::named)
+                && JsonValues.strings(rule, "resources").stream().anyMatch(this::named)
                 && (scope.equals("*")
                         || scope.equals("Namespaced") == its.kind().namespaced());
     }
 
     private static boolean contains(JsonObject rule, String field, String value) {
-        List<String> values = Json.strings(rule, field);
+        List<String> values = JsonValues.strings(rule, field);
         return values.contains("*") || values.contains(value);
     }
 
@@ -204,7 +205,7 @@ final class Admission {
 
     /** Asks a webhook, and returns its patch; JSON null if it has none. Throws if it refuses the request. */
     private JsonElement ask(JsonObject webhook, JsonObject review) {
-        String name = Json.string(webhook, "name");
+        String name = Json.text(webhook, "name");
         JsonObject response;
         try {
             if (!conditionsHold(webhook, review)) {
@@ -212,15 +213,15 @@ final class Admission {
             }
             String answer =
                     request.orElseThrow().client().get().ask(Json.object(webhook, "clientConfig"), review.toString());
-            response = response(answer, Json.string(Json.object(review, "request"), "uid"));
-        } catch (IOException | Json.MalformedException e) {
-            if (Json.string(webhook, "failurePolicy").equals("Ignore")) {
+            response = response(answer, Json.text(review, "request", "uid"));
+        } catch (IOException | JsonValues.MalformedException e) {
+            if (Json.text(webhook, "failurePolicy").equals("Ignore")) {
                 return JsonNull.INSTANCE;
             }
             throw ApiError.internal(
                     "failed calling webhook \"" + name + "\": failed to call webhook: " + e.getMessage());
         }
-        warnings.addAll(Json.strings(response, "warnings"));
+        warnings.addAll(JsonValues.strings(response, "warnings"));
         if (!new JsonPrimitive(true).equals(response.get("allowed"))) {
             throw ApiError.denied(name, Json.object(response, "status"));
         }
@@ -228,8 +229,8 @@ final class Admission {
     }
 
     private static boolean conditionsHold(JsonObject webhook, JsonObject review) throws IOException {
-        List<String> expressions = Json.array(webhook, "matchConditions").asList().stream()
-                .map(condition -> Json.string(condition.getAsJsonObject(), "expression"))
+        List<String> expressions = JsonValues.array(webhook, "matchConditions").asList().stream()
+                .map(condition -> Json.text(condition.getAsJsonObject(), "expression"))
                 .toList();
         try {
             return expressions.isEmpty() || MatchConditions.hold(expressions, Json.object(review, "request"));
@@ -238,25 +239,25 @@ final class Admission {
         }
     }
 
-    private static JsonObject response(String answer, String uid) throws IOException, Json.MalformedException {
-        JsonObject response = Json.parse(answer).value() instanceof JsonObject review
+    private static JsonObject response(String answer, String uid) throws IOException, JsonValues.MalformedException {
+        JsonObject response = JsonValues.parse(answer).value() instanceof JsonObject review
                 ? Json.object(review, "response")
                 : new JsonObject();
-        if (!Json.string(response, "uid").equals(uid)) {
+        if (!Json.text(response, "uid").equals(uid)) {
             throw new IOException("received invalid webhook response: expected response.uid=\"" + uid + "\", got \""
-                    + Json.string(response, "uid") + "\"");
+                    + Json.text(response, "uid") + "\"");
         }
         return response;
     }
 
     private static JsonElement patch(String name, JsonObject response) {
-        String patch = Json.string(response, "patch");
+        String patch = Json.text(response, "patch");
         try {
             return patch.isEmpty()
                     ? JsonNull.INSTANCE
-                    : Json.parse(new String(Base64.getDecoder().decode(patch), StandardCharsets.UTF_8))
+                    : JsonValues.parse(new String(Base64.getDecoder().decode(patch), StandardCharsets.UTF_8))
                             .value();
-        } catch (IllegalArgumentException | Json.MalformedException e) {
+        } catch (IllegalArgumentException | JsonValues.MalformedException e) {
             throw ApiError.internal("failed calling webhook \"" + name
                     + "\": received undecodable patch in webhook response: " + e.getMessage());
         }
@@ -285,7 +286,7 @@ final class Admission {
         asked.addProperty("operation", operation(object, old));
         var user = new JsonObject();
         user.addProperty("username", its.caller().name());
-        user.add("groups", Json.arrayOf(its.caller().groups()));
+        user.add("groups", JsonValues.arrayOf(its.caller().groups()));
         asked.add("userInfo", user);
         asked.add("object", object.isEmpty() ? JsonNull.INSTANCE : object);
         asked.add("oldObject", old.isEmpty() ? JsonNull.INSTANCE : old);

@@ -2,9 +2,10 @@ package io.operatorlib.testing.apiserver.internal.verbs;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.schema.Decoded;
@@ -39,16 +40,16 @@ final class BodyParser {
             throw ApiError.unsupportedMediaType(List.of(JSON));
         }
         String text = call.request().body();
-        Json.Parsed parsed;
+        JsonValues.Parsed parsed;
         try {
-            parsed = Json.parse(text);
-        } catch (Json.MalformedException e) {
+            parsed = JsonValues.parse(text);
+        } catch (JsonValues.MalformedException e) {
             throw unrecognized(kind, "couldn't get version/kind; json parse error: " + e.getMessage(), text);
         }
         if (!(parsed.value() instanceof JsonObject sent)) {
             throw unrecognized(kind, "couldn't get version/kind; json parse error: it is not an object", text);
         }
-        if (kind.custom() && Json.string(sent, "kind").isEmpty()) {
+        if (kind.custom() && Json.text(sent, "kind").isEmpty()) {
             throw unrecognized(kind, "Object 'Kind' is missing in '" + text + "'", text);
         }
         checkType(kind, sent);
@@ -67,18 +68,18 @@ final class BodyParser {
         return !body.isBlank() && parse(body).value() instanceof JsonObject object ? object : new JsonObject();
     }
 
-    static Json.Parsed parse(String text) {
+    static JsonValues.Parsed parse(String text) {
         try {
-            return Json.parse(text);
-        } catch (Json.MalformedException e) {
+            return JsonValues.parse(text);
+        } catch (JsonValues.MalformedException e) {
             throw ApiError.badRequest("the object provided is unrecognized (must be of type Status): couldn't get"
                     + " version/kind; json parse error: " + e.getMessage());
         }
     }
 
     private static void checkType(ServedKind kind, JsonObject sent) {
-        String apiVersion = Json.string(sent, "apiVersion");
-        String name = Json.string(sent, "kind");
+        String apiVersion = Json.text(sent, "apiVersion");
+        String name = Json.text(sent, "kind");
         boolean same = (apiVersion.isEmpty() || apiVersion.equals(kind.apiVersion()))
                 && (name.isEmpty() || name.equals(kind.kind()));
         if (same) {
@@ -111,7 +112,7 @@ final class BodyParser {
      * @param duplicates warnings about duplicate fields
      */
     static Body decoded(ServedKind kind, JsonObject sent, List<String> duplicates, Options options) {
-        JsonObject named = Json.with(Json.with(sent, "apiVersion", kind.apiVersion()), "kind", kind.kind());
+        JsonObject named = JsonValues.with(JsonValues.with(sent, "apiVersion", kind.apiVersion()), "kind", kind.kind());
         Decoded.Read read = switch (kind.rules().decode(named)) {
             case Decoded.Read decoded -> decoded;
             case Decoded.Refused(var message) -> throw ApiError.badRequest(message);
@@ -131,11 +132,11 @@ final class BodyParser {
         if (!text.stripLeading().startsWith("{")) {
             throw ApiError.notImplemented("a configuration in YAML (JSON is taken)");
         }
-        Json.Parsed parsed = parse(text);
+        JsonValues.Parsed parsed = parse(text);
         if (!(parsed.value() instanceof JsonObject sent)) {
             throw ApiError.badRequest("error decoding YAML: not an object");
         }
-        if (Json.string(sent, "kind").isEmpty()) {
+        if (Json.text(sent, "kind").isEmpty()) {
             throw ApiError.badRequest("invalid object type: /, Kind=");
         }
         checkType(kind, sent);
@@ -147,7 +148,7 @@ final class BodyParser {
         JsonObject placed = inNamespace(kind, Meta.with(sent, "name", call.name()), call.namespace());
         Body body = decoded(kind, placed, parsed.duplicates(), options);
         if (!kind.custom() && kind.rules().fields() instanceof Schema model) {
-            JsonObject versioned = Json.with(placed, "apiVersion", kind.apiVersion());
+            JsonObject versioned = JsonValues.with(placed, "apiVersion", kind.apiVersion());
             return new Body(ModelDecoder.knownFields(model, versioned), body.warnings());
         }
         return body;
@@ -156,8 +157,8 @@ final class BodyParser {
     /** Parses a patch, which may be any JSON value. */
     static JsonElement patch(Call call) {
         try {
-            return Json.parse(call.request().body()).value();
-        } catch (Json.MalformedException _) {
+            return JsonValues.parse(call.request().body()).value();
+        } catch (JsonValues.MalformedException _) {
             throw ApiError.badRequest("invalid JSON patch");
         }
     }

@@ -4,8 +4,9 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.kinds.Kinds;
 import io.operatorlib.testing.apiserver.internal.kinds.Versions;
@@ -118,17 +119,17 @@ final class Definitions implements ChangeListener {
     private JsonObject established(JsonObject definition) {
         JsonObject spec = Json.object(definition, "spec");
         JsonObject old = Json.object(definition, "status");
-        JsonObject status = Json.shallow(old);
+        JsonObject status = JsonValues.shallow(old);
         status.add("acceptedNames", Json.object(spec, "names"));
         var conditions = new JsonArray();
         conditions.add(condition(old, "NamesAccepted", "NoConflicts", "no conflicts found"));
         conditions.add(condition(old, "Established", "InitialNamesAccepted", "the initial names have been accepted"));
         status.add("conditions", conditions);
         status.add("storedVersions", storedVersions(spec, old));
-        JsonObject next = Json.with(definition, "status", status);
+        JsonObject next = JsonValues.with(definition, "status", status);
         if (!Meta.finalizers(next).contains(CLEANUP)) {
             var finalizers = new JsonArray();
-            Json.array(Meta.of(next), "finalizers").forEach(finalizers::add);
+            JsonValues.array(Meta.of(next), "finalizers").forEach(finalizers::add);
             finalizers.add(CLEANUP);
             next = Meta.with(next, "finalizers", finalizers);
         }
@@ -144,13 +145,13 @@ final class Definitions implements ChangeListener {
         status.add("acceptedNames", names);
         status.add("conditions", JsonNull.INSTANCE);
         status.add("storedVersions", storedVersions(Json.object(definition, "spec"), new JsonObject()));
-        return Json.with(definition, "status", status);
+        return JsonValues.with(definition, "status", status);
     }
 
     private static JsonArray storedVersions(JsonObject spec, JsonObject old) {
         var versions = new JsonArray();
-        Json.array(old, "storedVersions").forEach(versions::add);
-        for (JsonElement element : Json.array(spec, "versions")) {
+        JsonValues.array(old, "storedVersions").forEach(versions::add);
+        for (JsonElement element : JsonValues.array(spec, "versions")) {
             JsonObject version = element.getAsJsonObject();
             JsonElement name = Objects.requireNonNull(version.get("name"));
             if (version.has("storage") && version.get("storage").getAsBoolean() && !versions.contains(name)) {
@@ -161,9 +162,9 @@ final class Definitions implements ChangeListener {
     }
 
     private JsonObject condition(JsonObject status, String type, String reason, String message) {
-        for (JsonElement known : Json.array(status, "conditions")) {
+        for (JsonElement known : JsonValues.array(status, "conditions")) {
             if (known instanceof JsonObject condition
-                    && Json.string(condition, "type").equals(type)) {
+                    && Json.text(condition, "type").equals(type)) {
                 return condition;
             }
         }

@@ -3,9 +3,10 @@ package io.operatorlib.testing.apiserver.internal.verbs;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.kinds.Versions;
@@ -59,17 +60,17 @@ final class Deletion {
         static DeleteOptions of(Call call) {
             JsonObject body = BodyParser.any(call);
             JsonObject preconditions = Json.object(body, "preconditions");
-            Long grace = Json.integer(body, "gracePeriodSeconds");
+            Long grace = JsonValues.integer(body, "gracePeriodSeconds");
             if (grace == null && !call.query("gracePeriodSeconds").isEmpty()) {
                 grace = seconds(call.query("gracePeriodSeconds"));
             }
-            boolean dryRun = !Json.array(body, "dryRun").isEmpty()
+            boolean dryRun = !JsonValues.array(body, "dryRun").isEmpty()
                     || Options.of(call, "DeleteOptions").dryRun();
             return new DeleteOptions(
                     grace,
                     propagation(call, body),
-                    Json.string(preconditions, "uid"),
-                    Json.string(preconditions, "resourceVersion"),
+                    Json.text(preconditions, "uid"),
+                    Json.text(preconditions, "resourceVersion"),
                     dryRun);
         }
 
@@ -82,7 +83,7 @@ final class Deletion {
         }
 
         private static String propagation(Call call, JsonObject body) {
-            String policy = Json.string(body, "propagationPolicy");
+            String policy = Json.text(body, "propagationPolicy");
             if (policy.isEmpty()) {
                 policy = call.query("propagationPolicy");
             }
@@ -110,10 +111,10 @@ final class Deletion {
         if (!Meta.terminating(object) || !Meta.finalizers(object).isEmpty()) {
             return false;
         }
-        Long grace = Json.integer(Meta.of(object), "deletionGracePeriodSeconds");
+        Long grace = JsonValues.integer(Meta.of(object), "deletionGracePeriodSeconds");
         boolean held = object.get("kind") instanceof JsonPrimitive kind
                 && kind.getAsString().equals("Namespace")
-                && !Json.array(Json.object(object, "spec"), "finalizers").isEmpty();
+                && !JsonValues.array(Json.object(object, "spec"), "finalizers").isEmpty();
         return (grace == null || grace == 0) && !held;
     }
 
@@ -182,7 +183,7 @@ final class Deletion {
         List<String> finalizers = finalizers(kind, next, options);
         next = Meta.finalizers(next).equals(finalizers)
                 ? next
-                : Meta.with(next, "finalizers", finalizers.isEmpty() ? null : Json.arrayOf(finalizers));
+                : Meta.with(next, "finalizers", finalizers.isEmpty() ? null : JsonValues.arrayOf(finalizers));
         boolean held = !finalizers.isEmpty() || holds(kind, next);
         if (held && !grace.graceful()) {
             next = marked(next);
@@ -197,12 +198,13 @@ final class Deletion {
 
     private static boolean holds(ServedKind kind, JsonObject object) {
         return kind.resource().equals("namespaces")
-                && !Json.array(Json.object(object, "spec"), "finalizers").isEmpty();
+                && !JsonValues.array(Json.object(object, "spec"), "finalizers").isEmpty();
     }
 
     private static JsonObject phase(ServedKind kind, JsonObject object) {
         return kind.resource().equals("namespaces")
-                ? Json.with(object, "status", Json.with(Json.object(object, "status"), "phase", "Terminating"))
+                ? JsonValues.with(
+                        object, "status", JsonValues.with(Json.object(object, "status"), "phase", "Terminating"))
                 : object;
     }
 
@@ -282,7 +284,7 @@ final class Deletion {
         }
         JsonObject meta = Meta.of(object);
         if (Meta.terminating(object)) {
-            Long running = Json.integer(meta, "deletionGracePeriodSeconds");
+            Long running = JsonValues.integer(meta, "deletionGracePeriodSeconds");
             if (running == null) {
                 return new Grace(object, 0, false, false);
             }
@@ -291,7 +293,7 @@ final class Deletion {
                 boolean over = running == 0 && Meta.finalizers(object).isEmpty();
                 return new Grace(object, running, false, !over);
             }
-            Instant end = Instant.parse(Json.string(meta, "deletionTimestamp"))
+            Instant end = Instant.parse(Json.text(meta, "deletionTimestamp"))
                     .minusSeconds(running)
                     .plusSeconds(requested);
             return new Grace(ending(object, Identities.text(end), requested), requested, true, false);
@@ -303,10 +305,10 @@ final class Deletion {
 
     private static long podGrace(JsonObject pod, DeleteOptions options) {
         JsonObject spec = Json.object(pod, "spec");
-        Long own = Json.integer(spec, "terminationGracePeriodSeconds");
+        Long own = JsonValues.integer(spec, "terminationGracePeriodSeconds");
         long seconds = options.grace() != null ? options.grace() : own != null ? own : 0;
-        String phase = Json.string(Json.object(pod, "status"), "phase");
-        if (Json.string(spec, "nodeName").isEmpty() || phase.equals("Failed") || phase.equals("Succeeded")) {
+        String phase = Json.text(pod, "status", "phase");
+        if (Json.text(spec, "nodeName").isEmpty() || phase.equals("Failed") || phase.equals("Succeeded")) {
             return 0;
         }
         return seconds < 0 ? 1 : seconds;
@@ -319,7 +321,7 @@ final class Deletion {
     /** Marks an object that only finalizers keep. */
     private JsonObject marked(JsonObject object) {
         JsonObject counted = Meta.terminating(object) ? object : nextGeneration(object);
-        String timestamp = Json.string(Meta.of(counted), "deletionTimestamp");
+        String timestamp = Json.text(Meta.of(counted), "deletionTimestamp");
         String now = identities.now();
         return ending(counted, timestamp.isEmpty() || timestamp.compareTo(now) > 0 ? now : timestamp, 0);
     }

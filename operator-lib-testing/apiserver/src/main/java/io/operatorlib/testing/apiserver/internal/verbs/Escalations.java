@@ -2,9 +2,10 @@ package io.operatorlib.testing.apiserver.internal.verbs;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.verbs.Rbac.Attributes;
@@ -75,7 +76,7 @@ public final class Escalations {
                         Rbac.roleName(next),
                         "")
                 : new Attributes("escalate", GROUP, call.resource(), call.namespace(), call.name(), "");
-        if (Json.same(omitFreeMetadata(next), omitFreeMetadata(before))
+        if (JsonValues.same(omitFreeMetadata(next), omitFreeMetadata(before))
                 || rbac.allows(caller, exemption)
                 || rbac.bindings(caller, call.namespace()).stream().anyMatch(this::bindsUnknownSystemRole)) {
             return;
@@ -93,16 +94,16 @@ public final class Escalations {
             why = "must have cluster-admin privileges to use the aggregationRule";
         }
         if (!missing.isEmpty()) {
-            String object = Json.string(next, "kind") + " " + new ResourceKey(call.namespace(), Meta.name(next));
+            String object = Json.text(next, "kind") + " " + new ResourceKey(call.namespace(), Meta.name(next));
             firstRefusals.putIfAbsent(caller.name(), new Refusal(object, missing, exemption));
             throw ApiError.forbidden(GROUP, call.resource(), Meta.name(next), why);
         }
     }
 
     private static JsonObject omitFreeMetadata(JsonObject object) {
-        JsonObject meta = Json.shallow(Meta.of(object));
+        JsonObject meta = JsonValues.shallow(Meta.of(object));
         FREE_METADATA.forEach(meta::remove);
-        return Json.with(object, "metadata", meta);
+        return JsonValues.with(object, "metadata", meta);
     }
 
     private boolean bindsUnknownSystemRole(JsonObject binding) {
@@ -123,16 +124,16 @@ public final class Escalations {
     /** The single permissions of a rule. A wildcard stays one, so only a wildcard covers it. */
     private static List<Attributes> split(JsonObject rule) {
         var permissions = new ArrayList<Attributes>();
-        List<String> names = Json.strings(rule, "resourceNames");
-        for (String verb : Json.strings(rule, "verbs")) {
-            for (String group : Json.strings(rule, "apiGroups")) {
-                for (String resource : Json.strings(rule, "resources")) {
+        List<String> names = JsonValues.strings(rule, "resourceNames");
+        for (String verb : JsonValues.strings(rule, "verbs")) {
+            for (String group : JsonValues.strings(rule, "apiGroups")) {
+                for (String resource : JsonValues.strings(rule, "resources")) {
                     for (String name : names.isEmpty() ? List.of("") : names) {
                         permissions.add(new Attributes(verb, group, resource, "", name, ""));
                     }
                 }
             }
-            Json.strings(rule, "nonResourceURLs").forEach(path -> permissions.add(Attributes.ofPath(verb, path)));
+            JsonValues.strings(rule, "nonResourceURLs").forEach(path -> permissions.add(Attributes.ofPath(verb, path)));
         }
         return permissions;
     }

@@ -1,9 +1,10 @@
 package io.operatorlib.testing.apiserver.internal.verbs;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import java.nio.charset.StandardCharsets;
@@ -71,7 +72,7 @@ final class Identities {
 
     /** Sets a name generated from {@code generateName}. */
     JsonObject named(JsonObject object) {
-        String base = Json.string(Meta.of(object), "generateName");
+        String base = Json.text(Meta.of(object), "generateName");
         return Meta.with(object, "name", base.substring(0, Math.min(base.length(), LONGEST_BASE)) + suffix());
     }
 
@@ -88,7 +89,7 @@ final class Identities {
         if (!Meta.resourceVersion(sent).isEmpty() && !Meta.resourceVersion(sent).equals("0")) {
             throw ApiError.unforeseen("resourceVersion should not be set on objects to be created");
         }
-        JsonObject meta = Json.shallow(Meta.of(sent));
+        JsonObject meta = JsonValues.shallow(Meta.of(sent));
         for (String name :
                 new String[] {"resourceVersion", "selfLink", "deletionTimestamp", "deletionGracePeriodSeconds"}) {
             meta.remove(name);
@@ -98,7 +99,7 @@ final class Identities {
         if (countsGenerations(kind)) {
             meta.addProperty("generation", 1);
         }
-        return Json.with(sent, "metadata", meta);
+        return JsonValues.with(sent, "metadata", meta);
     }
 
     private String deriveUid(ServedKind kind, JsonObject object) {

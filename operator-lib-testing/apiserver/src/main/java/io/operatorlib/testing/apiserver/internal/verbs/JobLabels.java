@@ -2,7 +2,8 @@ package io.operatorlib.testing.apiserver.internal.verbs;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import java.util.List;
 
@@ -13,13 +14,13 @@ final class JobLabels {
     private JobLabels() {}
 
     static JsonObject given(JsonObject job) {
-        JsonObject spec = Json.shallow(Json.object(job, "spec"));
+        JsonObject spec = JsonValues.shallow(Json.object(job, "spec"));
         if (new JsonPrimitive(true).equals(spec.get("manualSelector"))) {
             return job;
         }
-        JsonObject template = Json.shallow(Json.object(spec, "template"));
-        JsonObject meta = Json.shallow(Json.object(template, "metadata"));
-        JsonObject labels = Json.shallow(Json.object(meta, "labels"));
+        JsonObject template = JsonValues.shallow(Json.object(spec, "template"));
+        JsonObject meta = JsonValues.shallow(Json.object(template, "metadata"));
+        JsonObject labels = JsonValues.shallow(Json.object(meta, "labels"));
         for (String prefix : List.of("", PREFIX)) {
             addIfAbsent(labels, prefix + "job-name", Meta.name(job));
             addIfAbsent(labels, prefix + "controller-uid", Meta.uid(job));
@@ -27,12 +28,12 @@ final class JobLabels {
         meta.add("labels", labels);
         template.add("metadata", meta);
         spec.add("template", template);
-        JsonObject selector = Json.shallow(Json.object(spec, "selector"));
-        JsonObject matched = Json.shallow(Json.object(selector, "matchLabels"));
+        JsonObject selector = JsonValues.shallow(Json.object(spec, "selector"));
+        JsonObject matched = JsonValues.shallow(Json.object(selector, "matchLabels"));
         addIfAbsent(matched, PREFIX + "controller-uid", Meta.uid(job));
         selector.add("matchLabels", matched);
         spec.add("selector", selector);
-        JsonObject labelled = Json.with(job, "spec", spec);
+        JsonObject labelled = JsonValues.with(job, "spec", spec);
         boolean own = !Json.object(Meta.of(job), "labels").isEmpty();
         return own ? labelled : Meta.with(labelled, "labels", labels.deepCopy());
     }

@@ -3,7 +3,8 @@ package io.operatorlib.testing.apiserver.internal.verbs;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.patch.FieldSet;
 import java.util.ArrayList;
@@ -47,16 +48,16 @@ final class Managers {
         var managers = new Managers();
         for (JsonElement element : managedFields) {
             if (element instanceof JsonObject entry && entry.has("manager")) {
-                String operation = Json.string(entry, "operation");
-                String version = Json.string(entry, "apiVersion");
+                String operation = Json.text(entry, "operation");
+                String version = Json.text(entry, "apiVersion");
                 var manager = new Manager(
-                        Json.string(entry, "manager"),
+                        Json.text(entry, "manager"),
                         operation,
                         operation.equals(APPLY) ? "" : version,
-                        Json.string(entry, "subresource"));
+                        Json.text(entry, "subresource"));
                 managers.owned.put(
                         manager,
-                        new Owned(FieldSet.parse(Json.object(entry, "fieldsV1")), version, Json.string(entry, "time")));
+                        new Owned(FieldSet.parse(Json.object(entry, "fieldsV1")), version, Json.text(entry, "time")));
             }
         }
         return managers;
@@ -65,8 +66,8 @@ final class Managers {
     /** An object without the times of its managers. A real server stores no write that changes only those. */
     static JsonObject withoutTimes(JsonObject object) {
         var entries = new JsonArray();
-        for (JsonElement entry : Json.array(Meta.of(object), "managedFields")) {
-            entries.add(Json.with(Json.object(entry), "time", (JsonElement) null));
+        for (JsonElement entry : JsonValues.array(Meta.of(object), "managedFields")) {
+            entries.add(JsonValues.with(Json.object(entry), "time", (JsonElement) null));
         }
         return Meta.with(object, "managedFields", entries);
     }

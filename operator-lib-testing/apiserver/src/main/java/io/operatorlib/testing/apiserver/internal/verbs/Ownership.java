@@ -5,8 +5,9 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.patch.ApplyMerge;
@@ -80,7 +81,7 @@ final class Ownership {
     /** A writer may set {@code managedFields} directly; an empty list resets them. */
     private static JsonArray readManagedFields(JsonObject before, JsonObject next) {
         JsonElement sent = Meta.of(next).get(MANAGED_FIELDS);
-        return sent instanceof JsonArray given ? given : Json.array(Meta.of(before), MANAGED_FIELDS);
+        return sent instanceof JsonArray given ? given : JsonValues.array(Meta.of(before), MANAGED_FIELDS);
     }
 
     private static FieldSets.Difference difference(
@@ -136,7 +137,7 @@ final class Ownership {
      */
     Applied apply(ServedKind kind, JsonObject live, JsonObject configuration, Writer writer, boolean force) {
         FieldSchema schema = kind.rules().fields();
-        JsonArray known = Json.array(Meta.of(live), MANAGED_FIELDS);
+        JsonArray known = JsonValues.array(Meta.of(live), MANAGED_FIELDS);
         Managers managers = Managers.of(known);
         removedVersion(kind, known).ifPresent(version -> {
             throw ApiError.unforeseen("request to convert CR to an invalid group/version: " + version);
@@ -170,7 +171,7 @@ final class Ownership {
             return Optional.empty();
         }
         return managers.asList().stream()
-                .map(entry -> Json.string(Json.object(entry), "apiVersion"))
+                .map(entry -> Json.text(Json.object(entry), "apiVersion"))
                 .filter(version -> !version.isEmpty()
                         && !version.equals(kind.apiVersion())
                         && !kind.versions().includes(version))
@@ -181,7 +182,7 @@ final class Ownership {
      * The fields that kubectl applied client-side and nobody has changed since: kubectl may take them over.
      */
     private static FieldSet formerlyApplied(JsonObject live, Writer writer, FieldSchema schema) {
-        String text = Json.string(Json.object(Meta.of(live), "annotations"), LAST_APPLIED);
+        String text = Json.text(Meta.of(live), "annotations", LAST_APPLIED);
         if (!writer.manager().equals("kubectl") || text.isEmpty()) {
             return FieldSet.EMPTY;
         }

@@ -5,7 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.kinds.Versions;
@@ -123,7 +123,7 @@ final class Patches {
     private Reply apply(Call call, ServedKind kind, Options options) {
         BodyParser.Body body = BodyParser.configuration(call, kind, options);
         JsonObject configuration = Strategies.applicable(kind, call.subresource(), body.object());
-        if (!Json.array(Meta.of(configuration), "managedFields").isEmpty()) {
+        if (!JsonValues.array(Meta.of(configuration), "managedFields").isEmpty()) {
             throw ApiError.badRequest("metadata.managedFields must be nil");
         }
         FieldSets.duplicate("", configuration, kind.rules().fields()).ifPresent(why -> {

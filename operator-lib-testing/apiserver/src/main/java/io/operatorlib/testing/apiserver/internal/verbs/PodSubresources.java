@@ -5,10 +5,11 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.selector.LabelSelector;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
@@ -42,8 +43,7 @@ final class PodSubresources {
             throw ApiError.badRequest("name in URL does not match name in Eviction object");
         }
         JsonObject pod = reads.find(pods, call.namespace(), call.name()).json();
-        boolean over =
-                List.of("Succeeded", "Failed", "Pending").contains(Json.string(Json.object(pod, "status"), "phase"));
+        boolean over = List.of("Succeeded", "Failed", "Pending").contains(Json.text(pod, "status", "phase"));
         if (!over && !Meta.terminating(pod)) {
             spend(call.namespace(), pod);
         }
@@ -70,7 +70,7 @@ final class PodSubresources {
 
     private void spend(String namespace, JsonObject pod) {
         List<Stored> budgets = store.list(BUDGETS, namespace + "/").objects().values().stream()
-                .filter(budget -> LabelSelector.of(Json.object(Json.object(budget.json(), "spec"), "selector"))
+                .filter(budget -> LabelSelector.of(Json.object(budget.json(), "spec", "selector"))
                         .matches(pod))
                 .toList();
         if (budgets.size() > 1) {
@@ -85,19 +85,19 @@ final class PodSubresources {
 
     private void spend(Stored budget, String pod) {
         JsonObject status = Json.object(budget.json(), "status");
-        Long observed = Json.integer(status, "observedGeneration");
-        Long allowed = Json.integer(status, "disruptionsAllowed");
+        Long observed = JsonValues.integer(status, "observedGeneration");
+        Long allowed = JsonValues.integer(status, "disruptionsAllowed");
         String name = Meta.name(budget.json());
         if (observed == null || observed < Meta.generation(budget.json())) {
             throw refused("The disruption budget " + name + " is still being processed by the server.");
         }
         if (allowed == null || allowed <= 0) {
-            throw refused("The disruption budget " + name + " needs " + Json.integer(status, "desiredHealthy")
-                    + " healthy pods and has " + Json.integer(status, "currentHealthy") + " currently");
+            throw refused("The disruption budget " + name + " needs " + JsonValues.integer(status, "desiredHealthy")
+                    + " healthy pods and has " + JsonValues.integer(status, "currentHealthy") + " currently");
         }
-        JsonObject left = Json.with(status, "disruptionsAllowed", allowed - 1);
-        JsonObject disrupted = Json.with(Json.object(status, "disruptedPods"), pod, identities.now());
-        JsonObject next = Json.with(budget.json(), "status", Json.with(left, "disruptedPods", disrupted));
+        JsonObject left = JsonValues.with(status, "disruptionsAllowed", allowed - 1);
+        JsonObject disrupted = JsonValues.with(Json.object(status, "disruptedPods"), pod, identities.now());
+        JsonObject next = JsonValues.with(budget.json(), "status", JsonValues.with(left, "disruptedPods", disrupted));
         String key = Meta.namespace(next) + "/" + name;
         if (store.put(BUDGETS, key, budget, Meta.with(next, "resourceVersion", (JsonElement) null)) == null) {
             throw refused("The disruption budget " + name + " is still being processed by the server.");
@@ -118,7 +118,7 @@ final class PodSubresources {
     /** Assigns a pod to a node. */
     Reply bind(Call call, ServedKind pods) {
         JsonObject binding = BodyParser.any(call);
-        String node = Json.string(Json.object(binding, "target"), "name");
+        String node = Json.text(binding, "target", "name");
         if (node.isEmpty()) {
             throw ApiError.invalid("", "Binding", call.name(), List.of(Cause.required("target.name", "")));
         }
@@ -126,14 +126,14 @@ final class PodSubresources {
         Managers.Writer writer = Managers.Writer.update(options, "binding");
         Reply bound = writes.change(call, pods, options, writer, pod -> {
             JsonObject spec = Json.object(pod, "spec");
-            String present = Json.string(spec, "nodeName");
+            String present = Json.text(spec, "nodeName");
             if (!present.isEmpty()) {
                 throw ApiError.conflictOf(
                         "pods/binding",
                         call.name(),
                         "pod " + call.name() + " is already assigned to node \"" + present + "\"");
             }
-            return scheduled(Json.with(pod, "spec", Json.with(spec, "nodeName", node)));
+            return scheduled(JsonValues.with(pod, "spec", JsonValues.with(spec, "nodeName", node)));
         });
         var status = new JsonObject();
         status.addProperty("kind", "Status");
@@ -146,8 +146,8 @@ final class PodSubresources {
 
     private JsonObject scheduled(JsonObject pod) {
         var conditions = new JsonArray();
-        for (JsonElement condition : Json.array(Json.object(pod, "status"), "conditions")) {
-            if (!Json.string(condition.getAsJsonObject(), "type").equals("PodScheduled")) {
+        for (JsonElement condition : JsonValues.array(Json.object(pod, "status"), "conditions")) {
+            if (!Json.text(condition.getAsJsonObject(), "type").equals("PodScheduled")) {
                 conditions.add(condition);
             }
         }
@@ -157,6 +157,6 @@ final class PodSubresources {
         condition.add("lastProbeTime", JsonNull.INSTANCE);
         condition.addProperty("lastTransitionTime", identities.now());
         conditions.add(condition);
-        return Json.with(pod, "status", Json.with(Json.object(pod, "status"), "conditions", conditions));
+        return JsonValues.with(pod, "status", JsonValues.with(Json.object(pod, "status"), "conditions", conditions));
     }
 }

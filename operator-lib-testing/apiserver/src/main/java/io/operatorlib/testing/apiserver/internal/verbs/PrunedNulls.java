@@ -4,7 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ final class PrunedNulls {
         if (!kind.custom()) {
             return (JsonObject) withoutNulls(object);
         }
-        JsonObject content = Json.with(object, "metadata", withoutNulls(Meta.of(object)));
+        JsonObject content = JsonValues.with(object, "metadata", withoutNulls(Meta.of(object)));
         var causes = new ArrayList<Cause>();
         findRefusedNulls("", content, kind.rules().defaulted(content), causes);
         Writes.refuse(kind, object, causes);

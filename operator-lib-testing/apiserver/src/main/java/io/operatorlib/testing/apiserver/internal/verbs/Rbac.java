@@ -2,10 +2,11 @@ package io.operatorlib.testing.apiserver.internal.verbs;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.selector.LabelSelector;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.Caller;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.store.Store;
@@ -79,7 +80,7 @@ public final class Rbac {
     private void addBindings(Caller caller, String plural, String prefix, List<JsonObject> bindings) {
         for (Stored stored : store.list(plural + GROUP, prefix).objects().values()) {
             JsonObject binding = stored.json();
-            for (JsonElement subject : Json.array(binding, "subjects")) {
+            for (JsonElement subject : JsonValues.array(binding, "subjects")) {
                 if (is(caller, subject.getAsJsonObject(), Meta.namespace(binding))) {
                     bindings.add(binding);
                     break;
@@ -109,11 +110,11 @@ public final class Rbac {
     }
 
     static String roleName(JsonObject binding) {
-        return Json.string(Json.object(binding, "roleRef"), "name");
+        return Json.text(binding, "roleRef", "name");
     }
 
     static boolean bindsClusterRole(JsonObject binding) {
-        return Json.string(Json.object(binding, "roleRef"), "kind").equals("ClusterRole");
+        return Json.text(binding, "roleRef", "kind").equals("ClusterRole");
     }
 
     /** The rules of a role and of all that it aggregates. In Kubernetes a controller copies them into the role. */
@@ -137,16 +138,16 @@ public final class Rbac {
     }
 
     static List<JsonObject> aggregationSelectors(JsonObject role) {
-        return Json.objects(Json.object(role, "aggregationRule"), "clusterRoleSelectors");
+        return Json.objects(role, "aggregationRule", "clusterRoleSelectors");
     }
 
     private static boolean is(Caller caller, JsonObject subject, String namespace) {
-        String name = Json.string(subject, "name");
-        return switch (Json.string(subject, "kind")) {
+        String name = Json.text(subject, "name");
+        return switch (Json.text(subject, "kind")) {
             case "User" -> caller.name().equals(name);
             case "Group" -> caller.groups().contains(name);
             case "ServiceAccount" -> {
-                String own = Json.string(subject, "namespace");
+                String own = Json.text(subject, "namespace");
                 yield caller.name()
                         .equals(Caller.serviceAccount(own.isEmpty() ? namespace : own, name)
                                 .name());
@@ -156,7 +157,7 @@ public final class Rbac {
     }
 
     public static boolean covers(JsonObject rule, Attributes attributes) {
-        List<String> verbs = Json.strings(rule, "verbs");
+        List<String> verbs = JsonValues.strings(rule, "verbs");
         if (!verbs.contains("*") && !verbs.contains(attributes.verb())) {
             return false;
         }
@@ -164,15 +165,15 @@ public final class Rbac {
     }
 
     private static boolean coversPath(JsonObject rule, String path) {
-        return Json.strings(rule, "nonResourceURLs").stream()
+        return JsonValues.strings(rule, "nonResourceURLs").stream()
                 .anyMatch(url ->
                         url.equals(path) || (url.endsWith("*") && path.startsWith(url.substring(0, url.length() - 1))));
     }
 
     private static boolean coversResource(JsonObject rule, Attributes attributes) {
-        List<String> groups = Json.strings(rule, "apiGroups");
-        List<String> resources = Json.strings(rule, "resources");
-        List<String> names = Json.strings(rule, "resourceNames");
+        List<String> groups = JsonValues.strings(rule, "apiGroups");
+        List<String> resources = JsonValues.strings(rule, "resources");
+        List<String> names = JsonValues.strings(rule, "resourceNames");
         int slash = attributes.resource().indexOf('/');
         boolean resource = resources.contains("*")
                 || resources.contains(attributes.resource())

@@ -2,9 +2,10 @@ package io.operatorlib.testing.apiserver.internal.verbs;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.kinds.Versions;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
@@ -99,15 +100,15 @@ public final class Reads {
                 throw unreadable("illegal base64 data");
             }
             try {
-                JsonElement json =
-                        Json.parse(new String(bytes, StandardCharsets.UTF_8)).value();
-                Long revision = json instanceof JsonObject object ? Json.integer(object, "rv") : null;
+                JsonElement json = JsonValues.parse(new String(bytes, StandardCharsets.UTF_8))
+                        .value();
+                Long revision = json instanceof JsonObject object ? JsonValues.integer(object, "rv") : null;
                 if (revision != null) {
-                    String start = Json.string((JsonObject) json, "start");
+                    String start = Json.text((JsonObject) json, "start");
                     return new From(revision, start.replace("\0", ""));
                 }
                 throw unreadable("it has no revision");
-            } catch (Json.MalformedException _) {
+            } catch (JsonValues.MalformedException _) {
                 String first = new String(bytes, 0, Math.min(1, bytes.length), StandardCharsets.ISO_8859_1);
                 throw unreadable("invalid character '" + first + "' looking for beginning of value");
             }

@@ -5,10 +5,11 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import java.util.List;
@@ -42,15 +43,15 @@ final class Reviews {
         JsonObject status = switch (kind.kind()) {
             case "SelfSubjectAccessReview" -> access(caller, spec);
             case "SubjectAccessReview", "LocalSubjectAccessReview" ->
-                access(new Caller(Json.string(spec, "user"), Json.strings(spec, "groups")), spec);
-            case "SelfSubjectRulesReview" -> rules(caller, Json.string(spec, "namespace"));
+                access(new Caller(Json.text(spec, "user"), JsonValues.strings(spec, "groups")), spec);
+            case "SelfSubjectRulesReview" -> rules(caller, Json.text(spec, "namespace"));
             case "SelfSubjectReview" -> userInfo("userInfo", caller);
-            case "TokenReview" -> token(Json.string(spec, "token"));
+            case "TokenReview" -> token(Json.text(spec, "token"));
             default -> throw ApiError.notImplemented(kind.kind());
         };
         Managers.Writer writer = Managers.Writer.update(options, "");
         JsonObject owned = ownership.track(kind, new JsonObject(), review, writer);
-        return Reply.of(201, Json.with(owned, "status", status), false);
+        return Reply.of(201, JsonValues.with(owned, "status", status), false);
     }
 
     private JsonObject access(Caller caller, JsonObject spec) {
@@ -68,21 +69,21 @@ final class Reviews {
         }
         Rbac.Attributes attributes = path.isEmpty()
                 ? new Rbac.Attributes(
-                        Json.string(resource, "verb"),
-                        Json.string(resource, "group"),
+                        Json.text(resource, "verb"),
+                        Json.text(resource, "group"),
                         qualified(resource),
-                        Json.string(resource, "namespace"),
-                        Json.string(resource, "name"),
+                        Json.text(resource, "namespace"),
+                        Json.text(resource, "name"),
                         "")
-                : Rbac.Attributes.ofPath(Json.string(path, "verb"), Json.string(path, "path"));
+                : Rbac.Attributes.ofPath(Json.text(path, "verb"), Json.text(path, "path"));
         var status = new JsonObject();
         status.addProperty("allowed", rbac.allows(caller, attributes));
         return status;
     }
 
     private static String qualified(JsonObject attributes) {
-        String subresource = Json.string(attributes, "subresource");
-        return Json.string(attributes, "resource") + (subresource.isEmpty() ? "" : "/" + subresource);
+        String subresource = Json.text(attributes, "subresource");
+        return Json.text(attributes, "resource") + (subresource.isEmpty() ? "" : "/" + subresource);
     }
 
     private JsonObject rules(Caller caller, String namespace) {
@@ -104,9 +105,9 @@ final class Reviews {
 
     private static JsonObject rule(String... names) {
         var rule = new JsonObject();
-        rule.add("verbs", Json.arrayOf(List.of("*")));
+        rule.add("verbs", JsonValues.arrayOf(List.of("*")));
         for (String name : names) {
-            rule.add(name, Json.arrayOf(List.of("*")));
+            rule.add(name, JsonValues.arrayOf(List.of("*")));
         }
         return rule;
     }
@@ -122,7 +123,7 @@ final class Reviews {
     private static JsonObject userInfo(String name, Caller caller) {
         var user = new JsonObject();
         user.addProperty("username", caller.name());
-        user.add("groups", Json.arrayOf(caller.groups()));
+        user.add("groups", JsonValues.arrayOf(caller.groups()));
         var status = new JsonObject();
         status.add(name, user);
         return status;

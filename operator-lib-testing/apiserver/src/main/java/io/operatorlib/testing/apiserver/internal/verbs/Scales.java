@@ -3,9 +3,10 @@ package io.operatorlib.testing.apiserver.internal.verbs;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.patch.JsonPatch;
@@ -33,13 +34,14 @@ final class Scales {
             if (!kind.custom()) {
                 return new Paths(path(".spec.replicas"), path(".status.replicas"), List.of());
             }
-            for (JsonElement version : Json.array(Json.object(kind.definition().orElseThrow(), "spec"), "versions")) {
-                if (Json.string(version.getAsJsonObject(), "name").equals(kind.version())) {
-                    JsonObject scale = Json.object(Json.object(version.getAsJsonObject(), "subresources"), "scale");
+            for (JsonElement version :
+                    JsonValues.array(Json.object(kind.definition().orElseThrow(), "spec"), "versions")) {
+                if (Json.text(version.getAsJsonObject(), "name").equals(kind.version())) {
+                    JsonObject scale = Json.object(version.getAsJsonObject(), "subresources", "scale");
                     return new Paths(
-                            path(Json.string(scale, "specReplicasPath")),
-                            path(Json.string(scale, "statusReplicasPath")),
-                            path(Json.string(scale, "labelSelectorPath")));
+                            path(Json.text(scale, "specReplicasPath")),
+                            path(Json.text(scale, "statusReplicasPath")),
+                            path(Json.text(scale, "labelSelectorPath")));
                 }
             }
             throw ApiError.noSuchPath();
@@ -94,7 +96,7 @@ final class Scales {
         Managers.Writer writer = Managers.Writer.update(options, "scale");
         Reply reply = writes.change(call, kind, options, writer, old -> {
             JsonObject scale = change.apply(scale(kind, paths, old));
-            Long replicas = Json.integer(Json.object(scale, "spec"), "replicas");
+            Long replicas = JsonValues.integer(Json.object(scale, "spec"), "replicas");
             long wanted = replicas == null ? 0 : replicas;
             if (wanted < 0) {
                 throw ApiError.invalid(
@@ -117,12 +119,13 @@ final class Scales {
 
     private static JsonObject with(JsonObject object, List<String> path, int from, JsonElement value) {
         return from == path.size() - 1
-                ? Json.with(object, path.get(from), value)
-                : Json.with(object, path.get(from), with(Json.object(object, path.get(from)), path, from + 1, value));
+                ? JsonValues.with(object, path.get(from), value)
+                : JsonValues.with(
+                        object, path.get(from), with(Json.object(object, path.get(from)), path, from + 1, value));
     }
 
     private static JsonObject scale(ServedKind kind, Paths paths, JsonObject object) {
-        JsonObject meta = Json.shallow(Meta.of(object));
+        JsonObject meta = JsonValues.shallow(Meta.of(object));
         meta.keySet().retainAll(List.of("name", "namespace", "uid", "resourceVersion", "creationTimestamp"));
         var spec = new JsonObject();
         spec.add("replicas", number(object, paths.spec()));
@@ -142,19 +145,20 @@ final class Scales {
     }
 
     private static JsonElement number(JsonObject object, List<String> path) {
-        JsonElement found = path.isEmpty() ? null : Json.at(object, path);
+        JsonElement found = path.isEmpty() ? null : Json.at(object, path.toArray(String[]::new));
         return found instanceof JsonPrimitive ? found : new JsonPrimitive(0);
     }
 
     private static String selector(ServedKind kind, Paths paths, JsonObject object) {
         if (kind.custom()) {
-            JsonElement found = paths.selector().isEmpty() ? null : Json.at(object, paths.selector());
+            JsonElement found = paths.selector().isEmpty()
+                    ? null
+                    : Json.at(object, paths.selector().toArray(String[]::new));
             return found instanceof JsonPrimitive text ? text.getAsString() : "";
         }
         var labels = new TreeMap<String, String>();
-        for (Map.Entry<String, JsonElement> label : Json.object(
-                        Json.object(Json.object(object, "spec"), "selector"), "matchLabels")
-                .entrySet()) {
+        for (Map.Entry<String, JsonElement> label :
+                Json.object(object, "spec", "selector", "matchLabels").entrySet()) {
             labels.put(label.getKey(), label.getValue().getAsString());
         }
         var text = new java.util.StringJoiner(",");

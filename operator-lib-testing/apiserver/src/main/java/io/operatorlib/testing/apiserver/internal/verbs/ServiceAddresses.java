@@ -4,7 +4,8 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.store.Store;
 import java.util.List;
 
@@ -25,8 +26,8 @@ final class ServiceAddresses {
 
     JsonObject given(JsonObject service) {
         JsonObject spec = Json.object(service, "spec");
-        String wanted = Json.string(spec, "clusterIP");
-        if (Json.string(spec, "type").equals("ExternalName")) {
+        String wanted = Json.text(spec, "clusterIP");
+        if (Json.text(spec, "type").equals("ExternalName")) {
             return service;
         }
         return withNodePorts(withAddress(service, wanted.isEmpty() ? free() : wanted));
@@ -34,21 +35,21 @@ final class ServiceAddresses {
 
     private JsonObject withNodePorts(JsonObject service) {
         JsonObject spec = Json.object(service, "spec");
-        String type = Json.string(spec, "type");
+        String type = Json.text(spec, "type");
         boolean loadBalancer = type.equals("LoadBalancer")
                 && !new JsonPrimitive(false).equals(spec.get("allocateLoadBalancerNodePorts"));
         if (!type.equals("NodePort") && !loadBalancer) {
             return service;
         }
         var ports = new JsonArray();
-        for (JsonElement port : Json.array(spec, "ports")) {
-            JsonObject numbered = Json.shallow(port.getAsJsonObject());
+        for (JsonElement port : JsonValues.array(spec, "ports")) {
+            JsonObject numbered = JsonValues.shallow(port.getAsJsonObject());
             if (!numbered.has("nodePort")) {
                 numbered.addProperty("nodePort", freeNodePort());
             }
             ports.add(numbered);
         }
-        return Json.with(service, "spec", Json.with(spec, "ports", ports));
+        return JsonValues.with(service, "spec", JsonValues.with(spec, "ports", ports));
     }
 
     private synchronized int freeNodePort() {
@@ -62,22 +63,22 @@ final class ServiceAddresses {
 
     private boolean takenNodePort(int number) {
         return store.list("services", "").objects().values().stream()
-                .flatMap(service -> Json.array(Json.object(service.json(), "spec"), "ports").asList().stream())
+                .flatMap(service -> JsonValues.array(Json.object(service.json(), "spec"), "ports").asList().stream())
                 .anyMatch(port -> port.getAsJsonObject().has("nodePort")
                         && port.getAsJsonObject().get("nodePort").getAsInt() == number);
     }
 
     private static JsonObject withAddress(JsonObject service, String address) {
-        JsonObject spec = Json.shallow(Json.object(service, "spec"));
+        JsonObject spec = JsonValues.shallow(Json.object(service, "spec"));
         var addresses = new JsonArray();
         addresses.add(address);
         spec.addProperty("clusterIP", address);
         spec.add("clusterIPs", addresses);
         if (!spec.has("ipFamilies")) {
-            spec.add("ipFamilies", Json.arrayOf(List.of("IPv4")));
+            spec.add("ipFamilies", JsonValues.arrayOf(List.of("IPv4")));
             spec.addProperty("ipFamilyPolicy", "SingleStack");
         }
-        return Json.with(service, "spec", spec);
+        return JsonValues.with(service, "spec", spec);
     }
 
     private synchronized String free() {
@@ -93,8 +94,8 @@ final class ServiceAddresses {
 
     private boolean taken(String address) {
         return store.list("services", "").objects().values().stream()
-                .anyMatch(service -> Json.string(Json.object(service.json(), "spec"), "clusterIP")
-                        .equals(address));
+                .anyMatch(service ->
+                        Json.text(service.json(), "spec", "clusterIP").equals(address));
     }
 
     /**
@@ -104,18 +105,17 @@ final class ServiceAddresses {
     JsonObject updated(JsonObject next, JsonObject before) {
         JsonObject spec = Json.object(next, "spec").deepCopy();
         JsonObject old = Json.object(before, "spec");
-        String type = Json.string(spec, "type");
+        String type = Json.text(spec, "type");
         boolean external = type.equals("ExternalName");
         boolean exposed = type.equals("NodePort") || type.equals("LoadBalancer");
         for (String name : List.of("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy")) {
             if (external) {
                 dropUnchanged(spec, old, name);
-            } else if (old.has(name)
-                    && Json.string(Json.object(next, "spec"), "clusterIP").isEmpty()) {
+            } else if (old.has(name) && Json.text(next, "spec", "clusterIP").isEmpty()) {
                 spec.add(name, old.get(name));
             }
         }
-        if (!exposed && Json.array(spec, "externalIPs").isEmpty()) {
+        if (!exposed && JsonValues.array(spec, "externalIPs").isEmpty()) {
             dropUnchanged(spec, old, "externalTrafficPolicy");
         }
         if (!type.equals("LoadBalancer")) {
@@ -127,17 +127,17 @@ final class ServiceAddresses {
                     dropUnchanged(port, former, "nodePort");
                 } else if (!port.has("nodePort")
                         && former.has("nodePort")
-                        && Json.same(port.get("name"), former.get("name"))) {
+                        && JsonValues.same(port.get("name"), former.get("name"))) {
                     port.add("nodePort", former.get("nodePort"));
                 }
             }
         }
-        JsonObject service = Json.with(next, "spec", spec);
-        return Json.string(spec, "clusterIP").isEmpty() ? given(service) : withNodePorts(service);
+        JsonObject service = JsonValues.with(next, "spec", spec);
+        return Json.text(spec, "clusterIP").isEmpty() ? given(service) : withNodePorts(service);
     }
 
     private static void dropUnchanged(JsonObject object, JsonObject old, String name) {
-        if (Json.same(object.get(name), old.get(name))) {
+        if (JsonValues.same(object.get(name), old.get(name))) {
             object.remove(name);
         }
     }

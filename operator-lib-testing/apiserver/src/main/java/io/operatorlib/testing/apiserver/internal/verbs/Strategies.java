@@ -3,8 +3,9 @@ package io.operatorlib.testing.apiserver.internal.verbs;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.builtin.BuiltInValidation;
 import io.operatorlib.testing.apiserver.internal.builtin.IngressRules;
@@ -109,27 +110,28 @@ final class Strategies {
     }
 
     private static JsonObject namespace(JsonObject object) {
-        JsonObject meta = Json.shallow(Meta.of(object));
-        JsonObject labels = Json.shallow(Json.object(meta, "labels"));
+        JsonObject meta = JsonValues.shallow(Meta.of(object));
+        JsonObject labels = JsonValues.shallow(Json.object(meta, "labels"));
         labels.addProperty("kubernetes.io/metadata.name", Meta.name(object));
         meta.add("labels", labels);
-        JsonObject spec = Json.shallow(Json.object(object, "spec"));
-        if (!Json.strings(spec, "finalizers").contains("kubernetes")) {
+        JsonObject spec = JsonValues.shallow(Json.object(object, "spec"));
+        if (!JsonValues.strings(spec, "finalizers").contains("kubernetes")) {
             var finalizers = new JsonArray();
-            Json.array(spec, "finalizers").forEach(finalizers::add);
+            JsonValues.array(spec, "finalizers").forEach(finalizers::add);
             finalizers.add("kubernetes");
             spec.add("finalizers", finalizers);
         }
         var status = new JsonObject();
         status.addProperty("phase", "Active");
-        return Json.with(Json.with(Json.with(object, "metadata", meta), "spec", spec), "status", status);
+        return JsonValues.with(
+                JsonValues.with(JsonValues.with(object, "metadata", meta), "spec", spec), "status", status);
     }
 
     /** The part of an applied configuration that the main resource, or a subresource, accepts. */
     static JsonObject applicable(ServedKind kind, String subresource, JsonObject configuration) {
         if (subresource.isEmpty()) {
             return kind.subresources().contains("status")
-                    ? Json.with(configuration, "status", (JsonElement) null)
+                    ? JsonValues.with(configuration, "status", (JsonElement) null)
                     : configuration;
         }
         var taken = new JsonObject();
@@ -139,7 +141,7 @@ final class Strategies {
                 taken.add(name, configuration.get(name));
             }
         }
-        JsonObject meta = Json.shallow(Meta.of(configuration));
+        JsonObject meta = JsonValues.shallow(Meta.of(configuration));
         meta.keySet().retainAll(List.of("name", "namespace", "uid", "resourceVersion", "managedFields"));
         taken.add("metadata", meta);
         return taken;
@@ -160,14 +162,14 @@ final class Strategies {
         if (!kind.custom() && !kind.resource().equals(Kinds.CRDS)) {
             return builtInStatus(kind, next, before);
         }
-        JsonObject result = Json.with(before, "status", next.get("status"));
+        JsonObject result = JsonValues.with(before, "status", next.get("status"));
         JsonElement fields = Meta.of(next).get("managedFields");
         return Meta.with(Meta.with(result, "managedFields", fields), "resourceVersion", (JsonElement) null);
     }
 
     /** Built-in kinds accept most of the metadata in a status update. */
     private static JsonObject builtInStatus(ServedKind kind, JsonObject next, JsonObject before) {
-        JsonObject result = Json.with(next, "spec", before.get("spec"));
+        JsonObject result = JsonValues.with(next, "spec", before.get("spec"));
         String kept = switch (kind.kind()) {
             case "Pod" -> "ownerReferences";
             case "Deployment", "DaemonSet" -> "labels";
@@ -177,17 +179,17 @@ final class Strategies {
     }
 
     private static JsonObject finalized(JsonObject next, JsonObject before) {
-        JsonObject spec = Json.with(
+        JsonObject spec = JsonValues.with(
                 Json.object(before, "spec"),
                 "finalizers",
                 Json.object(next, "spec").get("finalizers"));
-        return Meta.with(Json.with(before, "spec", spec), "resourceVersion", (JsonElement) null);
+        return Meta.with(JsonValues.with(before, "spec", spec), "resourceVersion", (JsonElement) null);
     }
 
     private JsonObject main(ServedKind kind, JsonObject next, JsonObject before) {
         JsonObject result = next;
         if (kind.subresources().contains("status")) {
-            result = Json.with(result, "status", before.get("status"));
+            result = JsonValues.with(result, "status", before.get("status"));
         }
         if (kind.kind().equals("Service") && kind.group().isEmpty()) {
             result = addresses.updated(result, before);
@@ -203,7 +205,7 @@ final class Strategies {
 
     private static boolean contentChanged(ServedKind kind, JsonObject next, JsonObject before) {
         if (!kind.custom()) {
-            return CONTENT.stream().anyMatch(name -> !Json.same(next.get(name), before.get(name)));
+            return CONTENT.stream().anyMatch(name -> !JsonValues.same(next.get(name), before.get(name)));
         }
         var names = new ArrayList<>(next.keySet());
         names.addAll(before.keySet());

@@ -1,11 +1,12 @@
 package io.operatorlib.testing.apiserver.internal.verbs;
 
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.spi.Scheduler;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.testing.apiserver.internal.JsonValues;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
@@ -65,7 +66,7 @@ public final class Tokens {
         JsonObject account = reads.find(kind, call.namespace(), call.name()).json();
         JsonObject request = BodyParser.any(call);
         JsonObject spec = Json.object(request, "spec");
-        Long seconds = Json.integer(spec, "expirationSeconds");
+        Long seconds = JsonValues.integer(spec, "expirationSeconds");
         Duration length = seconds == null ? USUAL : Duration.ofSeconds(seconds);
         if (length.compareTo(SHORTEST) < 0) {
             throw ApiError.invalid(
@@ -78,7 +79,7 @@ public final class Tokens {
                             "may not specify a duration less than 10 minutes")));
         }
         Instant until = scheduler.now().plus(length);
-        List<String> asked = Json.strings(spec, "audiences");
+        List<String> asked = JsonValues.strings(spec, "audiences");
         List<String> audiences = asked.isEmpty() ? List.of(AUDIENCE) : asked;
         JsonObject pod = pod(call.namespace(), Json.object(spec, "boundObjectRef"));
         String token = token(account, until, audiences);
@@ -93,14 +94,14 @@ public final class Tokens {
                         audiences,
                         Meta.name(pod),
                         Meta.uid(pod)));
-        spec = Json.with(spec, "audiences", Json.arrayOf(audiences));
-        spec = Json.with(spec, "expirationSeconds", length.toSeconds());
+        spec = JsonValues.with(spec, "audiences", JsonValues.arrayOf(audiences));
+        spec = JsonValues.with(spec, "expirationSeconds", length.toSeconds());
         var status = new JsonObject();
         status.addProperty("token", token);
         status.addProperty("expirationTimestamp", Identities.text(until));
-        JsonObject reply = Json.with(request, "apiVersion", "authentication.k8s.io/v1");
-        reply = Json.with(reply, "kind", "TokenRequest");
-        return Reply.of(201, Json.with(Json.with(reply, "spec", spec), "status", status), false);
+        JsonObject reply = JsonValues.with(request, "apiVersion", "authentication.k8s.io/v1");
+        reply = JsonValues.with(reply, "kind", "TokenRequest");
+        return Reply.of(201, JsonValues.with(JsonValues.with(reply, "spec", spec), "status", status), false);
     }
 
     /** Finds the pod to which a token is to be bound; an empty object for none. */
@@ -108,22 +109,22 @@ public final class Tokens {
         if (reference.isEmpty()) {
             return reference;
         }
-        String kind = Json.string(reference, "kind");
+        String kind = Json.text(reference, "kind");
         if (!kind.equals("Pod")) {
             throw ApiError.notImplemented("a token bound to an object of kind " + kind);
         }
-        Stored pod = store.get("pods", namespace + "/" + Json.string(reference, "name"));
-        String uid = Json.string(reference, "uid");
+        Stored pod = store.get("pods", namespace + "/" + Json.text(reference, "name"));
+        String uid = Json.text(reference, "uid");
         if (pod == null || (!uid.isEmpty() && !uid.equals(Meta.uid(pod.json())))) {
             throw ApiError.badRequest(
-                    "cannot bind token to pod " + Json.string(reference, "name") + ": no pod has this UID");
+                    "cannot bind token to pod " + Json.text(reference, "name") + ": no pod has this UID");
         }
         return pod.json();
     }
 
     private String token(JsonObject account, Instant until, List<String> audiences) {
         var claims = new JsonObject();
-        claims.add("aud", Json.arrayOf(audiences));
+        claims.add("aud", JsonValues.arrayOf(audiences));
         claims.addProperty(
                 "sub",
                 Caller.serviceAccount(Meta.namespace(account), Meta.name(account))

@@ -2,10 +2,10 @@ package io.operatorlib.testing.apiserver.internal.verbs;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.apiserver.Caller;
 import io.operatorlib.testing.apiserver.ServedKind;
-import io.operatorlib.testing.apiserver.internal.Json;
 import io.operatorlib.testing.apiserver.internal.Meta;
 import io.operatorlib.testing.apiserver.internal.builtin.ClaimResize;
 import io.operatorlib.testing.apiserver.internal.errors.ApiError;
@@ -75,7 +75,7 @@ final class Writes {
         JsonObject placed =
                 admission.mutated(ownership.track(kind, new JsonObject(), complete, writer), new JsonObject());
         boolean generate = Meta.name(placed).isEmpty()
-                && !Json.string(Meta.of(placed), "generateName").isEmpty();
+                && !Json.text(Meta.of(placed), "generateName").isEmpty();
         for (int attempt = 1; ; attempt++) {
             JsonObject object = initializeObject(kind, generate ? identities.named(placed) : placed);
             admit(kind, object);

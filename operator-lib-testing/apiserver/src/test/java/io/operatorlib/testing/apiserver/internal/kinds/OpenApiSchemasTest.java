@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.internal.schema.OpenApiSchemas;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,9 +32,9 @@ final class OpenApiSchemasTest {
                 OpenApiSchemas.v2(List.of(new OpenApiSchemas.Entry("", "v1", "Pod", book.builtIn("", "v1", "Pod"))));
 
         JsonObject volumes = Json.object(schemas, "io.k8s.api.core.v1.PodSpec", "properties", "volumes");
-        assertThat(Json.string(volumes, "x-kubernetes-patch-merge-key")).isEqualTo("name");
-        assertThat(Json.string(volumes, "x-kubernetes-patch-strategy")).isEqualTo("merge,retainKeys");
-        assertThat(Json.string(volumes, "x-kubernetes-list-type")).isEqualTo("map");
+        assertThat(Json.text(volumes, "x-kubernetes-patch-merge-key")).isEqualTo("name");
+        assertThat(Json.text(volumes, "x-kubernetes-patch-strategy")).isEqualTo("merge,retainKeys");
+        assertThat(Json.text(volumes, "x-kubernetes-list-type")).isEqualTo("map");
     }
 
     @Test
@@ -50,7 +50,7 @@ final class OpenApiSchemasTest {
         assertThat(Json.object(schemas, "io.demo.v1.Gadget", "properties", "spec", "properties", "size"))
                 .isEqualTo(JsonParser.parseString(
                         "{\"description\":\"How many.\",\"type\":\"integer\",\"nullable\":true,\"maximum\":7}"));
-        assertThat(Json.string(Json.object(schemas, "io.demo.v1.Gadget", "properties", "metadata"), "$ref"))
+        assertThat(Json.text(schemas, "io.demo.v1.Gadget", "properties", "metadata", "$ref"))
                 .endsWith(".ObjectMeta");
     }
 

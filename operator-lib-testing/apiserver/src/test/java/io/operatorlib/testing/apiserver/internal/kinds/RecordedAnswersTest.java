@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.operatorlib.testing.apiserver.internal.Json;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.apiserver.internal.schema.Cause;
 import io.operatorlib.testing.apiserver.internal.schema.Decoded;
 import io.operatorlib.testing.apiserver.internal.schema.Go;
@@ -174,7 +174,7 @@ final class RecordedAnswersTest {
         JsonObject metadata = Json.object(object, "metadata");
         List.of("uid", "resourceVersion", "creationTimestamp", "generation", "annotations", "finalizers")
                 .forEach(metadata::remove);
-        if (Json.string(object, "kind").equals("CustomResourceDefinition")) {
+        if (Json.text(object, "kind").equals("CustomResourceDefinition")) {
             object.remove("status");
         }
         JsonObject spec = Json.object(object, "spec");

@@ -19,14 +19,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Strict parsing, lenient reading and copy-on-write changes of JSON trees. A value that is absent or has another type
- * reads as empty.
+ * What the API server needs of JSON trees beyond the library's {@code Json}: strict parsing, the types and the equality of
+ * Go, and copy-on-write changes.
  */
-public final class Json {
+public final class JsonValues {
     /** Kubernetes' own limit of nesting is 10,000; a JVM's stack holds a tenth of it safely. */
     private static final int DEEPEST = 1_000;
 
-    private Json() {}
+    private JsonValues() {}
 
     /**
      * A parsed document.
@@ -123,43 +123,15 @@ public final class Json {
         return new JsonPrimitive(exact.doubleValue());
     }
 
-    /** The object at a path of member names, otherwise an empty object that must not be modified. */
-    public static JsonObject object(@Nullable JsonElement in, String... path) {
-        return at(in, List.of(path)) instanceof JsonObject object ? object : new JsonObject();
-    }
-
     /** The member if it is a list, otherwise an empty list that must not be modified. */
     public static JsonArray array(JsonObject in, String name) {
         return in.get(name) instanceof JsonArray found ? found : new JsonArray();
-    }
-
-    /** The elements of a list; those that are not objects are replaced by empty ones. */
-    public static List<JsonObject> objects(JsonObject in, String name) {
-        List<JsonObject> objects = new ArrayList<>();
-        for (JsonElement element : array(in, name)) {
-            objects.add(element instanceof JsonObject object ? object : new JsonObject());
-        }
-        return objects;
-    }
-
-    /** The member if it is a string, otherwise the empty string. */
-    public static String string(JsonObject in, String name) {
-        return in.get(name) instanceof JsonPrimitive found && found.isString() ? found.getAsString() : "";
-    }
-
-    public static boolean flag(JsonObject in, String name) {
-        return in.get(name) instanceof JsonPrimitive primitive && primitive.isBoolean() && primitive.getAsBoolean();
     }
 
     public static @Nullable Long integer(JsonObject in, String name) {
         return in.get(name) instanceof JsonPrimitive primitive && primitive.isNumber()
                 ? Long.valueOf(primitive.getAsBigDecimal().longValue())
                 : null;
-    }
-
-    public static long integer(JsonObject in, String name, long otherwise) {
-        Long number = integer(in, name);
-        return number == null ? otherwise : number;
     }
 
     public static @Nullable Double decimal(JsonObject in, String name) {
@@ -232,15 +204,6 @@ public final class Json {
         var array = new JsonArray(strings.size());
         strings.forEach(array::add);
         return array;
-    }
-
-    /** The value at a path of member names; null if there is none. */
-    public static @Nullable JsonElement at(@Nullable JsonElement from, List<String> path) {
-        JsonElement at = from;
-        for (String name : path) {
-            at = at instanceof JsonObject object ? object.get(name) : null;
-        }
-        return at;
     }
 
     /** A new object with the same members. */

@@ -49,6 +49,7 @@
 
     <clean-plugin.version>3.5.0</clean-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
+    <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
     <spotless.version>3.12.0</spotless.version>
 
     <!-- the publisher sets these for -Prelease -->
@@ -270,7 +271,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.8.0</version>
+          <version>${enforcer-plugin.version}</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>

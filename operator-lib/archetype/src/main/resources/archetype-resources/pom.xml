@@ -12,8 +12,8 @@
     <image>registry.example.com/${artifactId}:${project.version}</image>
     <!-- further options for the manifest or the chart -->
     <options/>
-    <!-- for the tests, which end before the optimizing compiler pays off -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:MetaspaceSize=256m</argLine>
+    <!-- The tests end before the optimizing compiler pays off. Their API server needs protobuf, which uses sun.misc.Unsafe. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:MetaspaceSize=256m --sun-misc-unsafe-memory-access=allow</argLine>
   </properties>
 
   <dependencyManagement>
@@ -57,6 +57,29 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>@enforcer-plugin.version@</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>This project needs a JDK 25 or newer, but Maven runs on ${java.version}. Set JAVA_HOME to the folder of such a JDK.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>

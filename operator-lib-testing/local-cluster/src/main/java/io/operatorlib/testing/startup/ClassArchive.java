@@ -121,7 +121,7 @@ public final class ClassArchive {
                 "-XX:DumpLoadedClassList=classes.lst",
                 "-D" + Training.PROPERTY + "=" + !given.performsActions);
         TrainingRun.run(training.with(program).in(folder), manifests, given.webhookPort);
-        removeGeneratedSpecies(folder.resolve("classes.lst"));
+
         write(
                 folder.resolve("archive.args"),
                 concat(List.of("-Xshare:dump", "-XX:SharedClassListFile=classes.lst"), classPath));
@@ -144,18 +144,6 @@ public final class ClassArchive {
         if (!Subprocess.awaitExit(jvm, DUMP_DEADLINE) || jvm.exitValue() != 0) {
             throw new IllegalStateException("the JVM could not write the archive:\n" + Subprocess.readLog(log));
         }
-    }
-
-    /**
-     * These lines make the JVM generate classes for method handles, which have no class file. JDK 17 crashes with SIGSEGV
-     * when it loads one from the archive while an agent or the flight recorder inspects classes.
-     */
-    private static void removeGeneratedSpecies(Path list) throws IOException {
-        writeLines(
-                list,
-                Files.readAllLines(list).stream()
-                        .filter(line -> !line.startsWith("@lambda-form-invoker [SPECIES_RESOLVE]"))
-                        .toList());
     }
 
     private static Path manifest(String name) {
@@ -197,14 +185,12 @@ public final class ClassArchive {
         new JarOutputStream(Files.newOutputStream(lib.resolve(CLASS_PATH_JAR)), manifest).close();
     }
 
-    private static void writeLines(Path file, List<String> lines) throws IOException {
-        Files.writeString(file, String.join("\n", lines) + "\n");
-    }
-
     private static void write(Path file, List<String> arguments) throws IOException {
-        writeLines(
+        Files.writeString(
                 file,
-                concat(SHARED, arguments).stream().map(ClassArchive::quoted).toList());
+                concat(SHARED, arguments).stream()
+                        .map(argument -> quoted(argument) + "\n")
+                        .collect(Collectors.joining()));
     }
 
     private static String quoted(String argument) {

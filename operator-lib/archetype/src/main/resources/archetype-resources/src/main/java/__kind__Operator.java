@@ -29,7 +29,10 @@ public final class ${kind}Operator {
         // escaped, so that a browser shows a user's < and & as text
         var title = HtmlEscapers.htmlEscaper().escape(seen.spec().title());
         var text = HtmlEscapers.htmlEscaper().escape(seen.spec().page());
-        var html = "<h1>" + title + "</h1>\n<p>" + text + "</p>\n";
+        var html = """
+                <h1>%s</h1>
+                <p>%s</p>
+                """.formatted(title, text);
         var page = new V1ConfigMap().metadata(seen.childMeta("page")).data(Map.of("index.html", html));
         return Plan.of(new ${kind}Status(page.getMetadata().getName()))
                 .apply(page) // add further children here

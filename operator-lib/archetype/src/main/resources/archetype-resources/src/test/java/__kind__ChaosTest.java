@@ -22,7 +22,7 @@ class ${kind}ChaosTest {
     Stream<DynamicTest> thePageHasTheTitleInTheEnd() {
         var scenario = ChaosScenario.ofOperator("${artifactId}", ${kind}Operator::operator)
                 // runs Deployments, StatefulSets and Jobs; if you delete or wait for claims, add SimulatedStorage
-                .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+                .setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster))
                 .given(Path.of("example.yaml"))
                 .edit("change the title", KIND, "hello", spec -> new ${kind}Spec("Good morning", spec.page()))
                 .edit("change it back", KIND, "hello", spec -> new ${kind}Spec("Hello", spec.page()))

@@ -20,7 +20,7 @@ class ${kind}OperatorTest {
         var spec = new ${kind}Spec("Q&A", "Is 1 < 2?");
         var seen = Observed.by(${kind}Operator.operator(), ${kind}Operator.KIND, "default", "hello", spec).build();
         var planned = PlannedSteps.of(${kind}Operator.reconcile(seen));
-        var page = planned.objects(V1ConfigMap.class).get(0).getData().get("index.html");
+        var page = planned.objects(V1ConfigMap.class).getFirst().getData().get("index.html");
         assertEquals("<h1>Q&amp;A</h1>\n<p>Is 1 &lt; 2?</p>\n", page);
     }
 
@@ -38,7 +38,7 @@ class ${kind}OperatorTest {
     @Test
     void createsThePage() {
         try (var sim = Sim.seeded(1)) {
-            var cluster = SimCluster.running(sim, ports -> ${kind}Operator.operator());
+            var cluster = SimCluster.running(sim, _ -> ${kind}Operator.operator());
             cluster.create(${kind}Operator.KIND, "hello", new ${kind}Spec("Hello", "It works."));
             sim.eventually(
                     Duration.ofMinutes(1),

@@ -16,7 +16,7 @@ class ${kind}UpgradeTest {
     @Test
     void anUpgradeDisruptsNothing() {
         var scenario = ChaosScenario.ofOperator("${artifactId}", ${kind}Operator::operator)
-                .setup((sim, cluster, choice) -> SimulatedWorkloads.addTo(cluster))
+                .setup((_, cluster, _) -> SimulatedWorkloads.addTo(cluster))
                 .given(Path.of("example.yaml"));
         String release = System.getProperty("release");
         if (release != null) {

@@ -30,11 +30,9 @@ public record LocalImage(
 
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-    /** Keeps a Java of 24 or later from complaining in each log of protobuf's use of {@code sun.misc.Unsafe}, and of Netty's native library. */
-    private static final List<String> QUIET_JAVA = List.of(
-            "-XX:+IgnoreUnrecognizedVMOptions",
-            "--sun-misc-unsafe-memory-access=allow",
-            "--enable-native-access=ALL-UNNAMED");
+    /** Keeps Java from complaining in each log of protobuf's use of {@code sun.misc.Unsafe}, and of Netty's native library. */
+    private static final List<String> QUIET_JAVA =
+            List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED");
 
     /** The entry point that marks a simulated image. */
     private static final List<String> NO_PROGRAM = List.of("<simulated>");

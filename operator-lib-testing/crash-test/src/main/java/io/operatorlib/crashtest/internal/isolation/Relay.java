@@ -47,7 +47,7 @@ public final class Relay implements Closeable {
             listener.close();
             throw e;
         }
-        Thread.startVirtualThread(() -> accept(target));
+        fork(() -> accept(target));
     }
 
     /**
@@ -97,7 +97,7 @@ public final class Relay implements Closeable {
         try (listener) {
             while (true) {
                 SocketChannel client = listener.accept();
-                Thread.startVirtualThread(() -> join(client, target));
+                fork(() -> join(client, target));
             }
         } catch (IOException _) {
             // the run has ended
@@ -107,7 +107,7 @@ public final class Relay implements Closeable {
     private static void join(SocketChannel client, Target target) {
         try (client;
                 SocketChannel server = target.open(client)) {
-            Thread.startVirtualThread(() -> copy(client, server));
+            fork(() -> copy(client, server));
             copy(server, client);
         } catch (IOException _) {
             // the client sees its connection end
@@ -130,6 +130,11 @@ public final class Relay implements Closeable {
         } catch (IOException _) {
             // the other side sees its connection end
         }
+    }
+
+    /** Not virtual, because the program inside runs interpreted, where a virtual thread takes five times the CPU time. */
+    private static void fork(Runnable work) {
+        Thread.ofPlatform().daemon().name("relay").start(work);
     }
 
     /** Stops listening. Connections end when their servers close them. */

@@ -84,7 +84,7 @@ class ForbiddenCallsTest {
     static List<ArchRule> rules() {
         return List.of(
                 never(
-                        call(equivalentTo(Thread.class), "sleep|onSpinWait|yield|start|<init>"),
+                        call(equivalentTo(Thread.class), "sleep|onSpinWait|yield|start.*|ofPlatform|ofVirtual|<init>"),
                         "threads come from Scheduler"),
                 never(call(assignableTo(Executor.class), ".*"), "threads come from Scheduler"),
                 never(call(equivalentTo(Executors.class), ".*"), "threads come from Scheduler"),

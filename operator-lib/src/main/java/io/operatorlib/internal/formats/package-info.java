@@ -21,7 +21,7 @@
  *   <tr><td>fields under their Java names</td><td>{@code SchemaCheck}</td><td>{@code JavaNamesTest}</td></tr>
  *   <tr><td>earlier generated schemas</td><td>{@code DefinitionDiff}</td><td>{@code GeneratedSchemasIT}</td></tr>
  *   <tr><td>earlier encodings of values</td><td>{@code Codec}</td><td>{@code ImmutablesTest}</td></tr>
- *   <tr><td>values that a conversion of 0.2.0 has preserved</td><td>{@code Converter}, {@code PreservedData}</td><td>{@code PreservedFieldsIT}</td></tr>
+ *   <tr><td>values that a conversion of 0.2.0 has preserved</td><td>{@code Converter}, {@code PreservedData}</td><td>{@code StoredBoardsTest}</td></tr>
  *   <tr><td>schedules with former names of faults</td><td>the test kit's {@code BuiltInFaults}</td><td>{@code ReportsTest}</td></tr>
  *   <tr><td>recorded revisions of CRDs</td><td>the test kit's {@code RevisionFiles}</td><td>{@code CrdRevisionsTest}</td></tr>
  * </table>

@@ -78,6 +78,7 @@ public final class FencingProxy implements AutoCloseable {
     }
 
     /** Forwards only while this condition holds, and closes the connections that were accepted under another one. */
+    @SuppressWarnings("ReferenceEquality") // a new condition closes the connections, even if it equals the old one
     public void forwardWhile(BooleanSupplier holds) {
         if (condition != holds) {
             condition = holds;
@@ -128,6 +129,7 @@ public final class FencingProxy implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // as in forwardWhile
     private void forward(SocketChannel from, SocketChannel to, BooleanSupplier mine) {
         var piece = ByteBuffer.allocate(PIECE);
         try {

@@ -56,11 +56,12 @@ public final class LeaderLatch implements LeaderTask {
      *
      * @return whether it is held now; false if that leadership has ended
      */
+    @SuppressWarnings("ReferenceEquality") // the very leadership that was offered, whatever its class calls equal
     public boolean acquire(Leadership under) {
         if (held == null) {
             held = under;
-            if (leadership
-                    != under) { // it ended meanwhile, and the thread that waits for the release may have missed it
+            if (leadership != under) {
+                // it ended meanwhile, and the thread that waits for the release may have missed it
                 release();
             }
         }

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Renders an instance's pod. */
+@SuppressWarnings("InlineFormatString") // the long template would hide the code that uses it
 final class InstancePod {
     /**
      * The fields that all pods share. In the grace period PostgreSQL sends the rest of the log to the replicas and writes a

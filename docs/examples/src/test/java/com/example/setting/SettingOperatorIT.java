@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import testsupport.Slow;
 
 /** The contract on the local cluster. The operator's commands go over HTTPS, and those of the test through the in-process client. */
+@SuppressWarnings("JUnitMethodInvoked") // the overrides only add @Slow
 class SettingOperatorIT extends RealProgramContract {
     private LocalCluster cluster;
 

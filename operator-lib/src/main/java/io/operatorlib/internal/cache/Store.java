@@ -319,7 +319,7 @@ public final class Store {
             entries.asList()
                     .removeIf(entry -> !Json.text(entry, "operation").equals("Apply")
                             && !keptManagers.contains(Json.text(entry, "manager"))
-                            && !(projection == Projection.WITH_STATUS_MANAGERS
+                            && !(Projection.WITH_STATUS_MANAGERS.equals(projection)
                                     && Json.text(entry, "subresource").equals("status")));
         }
     }

@@ -137,7 +137,7 @@ final class ReplacementCheck {
         } catch (ApiException e) {
             refused.add("unknown, because they cannot be listed: " + e.status());
         }
-        return refused;
+        return List.copyOf(refused);
     }
 
     /** The desired schema of a version, or that of the hub if the desired CRD lacks the version. */

@@ -145,7 +145,7 @@ public final class OmittedEmpties {
                 defaulted.put(value.field(kind), filled);
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     private static void find(List<Object> path, @Nullable JsonElement sent, JsonElement whole, List<Omitted> found) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The objects that the manifest and the chart share, without a namespace. Each call returns new trees. */
+@SuppressWarnings("InlineFormatString") // the long template would hide the code that uses it
 final class InstallObjects {
     // the operator needs up to 25 seconds to stop
     private static final String POD = """

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
  * <p>It knows the manifest's Namespace by an annotation against pruning. So it refuses nothing if a user has created the namespace, and applies
  * only the rest of the manifest.
  */
+@SuppressWarnings("InlineFormatString") // the long templates would hide the code that uses them
 final class NamespaceGuard {
     private static final String ALLOW = "operatorlib.io/allow-resources";
 

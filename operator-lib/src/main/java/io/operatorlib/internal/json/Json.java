@@ -159,6 +159,7 @@ public final class Json {
     }
 
     /** Tells whether two values are equal. The order of members does not matter, and numbers are compared by value. */
+    @SuppressWarnings("ReferenceEquality") // a tree that is compared with itself needs no walk
     public static boolean equal(@Nullable JsonElement a, @Nullable JsonElement b) {
         if (a == b || a == null || b == null) {
             return a == b;

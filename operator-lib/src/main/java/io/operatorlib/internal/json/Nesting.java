@@ -123,6 +123,7 @@ public final class Nesting {
     }
 
     /** The steps to the first object or list below the allowed levels; null if there is none. */
+    @SuppressWarnings("ReferenceEquality") // only that node is skipped, not an equal one
     private static @Nullable Deque<String> findPath(
             @Nullable JsonElement value, int allowed, @Nullable JsonElement skipped) {
         if (value == skipped || !(value instanceof JsonObject || value instanceof JsonArray)) {

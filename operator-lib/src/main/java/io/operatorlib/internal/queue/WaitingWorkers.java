@@ -20,6 +20,7 @@ final class WaitingWorkers {
         waiting.add(new Waiting(gate, until));
     }
 
+    @SuppressWarnings("ReferenceEquality") // each worker has its own gate, whatever a Scheduler calls equal
     void remove(Scheduler.Gate gate) {
         waiting.removeIf(each -> each.gate() == gate);
     }

@@ -125,7 +125,7 @@ record Attributes(List<SchemaProperty> properties, List<String> computed) {
                 names.add(rest.substring(0, 1).toLowerCase(Locale.ROOT) + rest.substring(1));
             }
         }
-        return names;
+        return List.copyOf(names);
     }
 
     private static SchemaProperty property(

@@ -170,7 +170,7 @@ public final class OtherNameRules {
         if (!move(Json.object(schema, "additionalProperties"), parts).isEmpty()) {
             warnOfGap(values.path(), "");
         }
-        return rules;
+        return List.copyOf(rules);
     }
 
     /** The API server compares the items that have the same keys. Others may come and go. */

@@ -90,7 +90,7 @@ record ValueDiff(JsonObject old, JsonObject now, BiConsumer<Impact, String> add)
             had = had == null ? BigDecimal.ZERO : had;
             has = has == null ? BigDecimal.ZERO : has;
         }
-        int difference = had == null || has == null ? 0 : has.compareTo(had) * towards;
+        int difference = had == null || has == null ? 0 : Integer.signum(has.compareTo(had)) * towards;
         if (had == null && has != null) {
             report(true, keyword + " " + has + " added");
         } else if (has == null && had != null) {

@@ -128,7 +128,7 @@ public final class Certificates {
                 alternatives.forEach(each -> names.add(String.valueOf(each.get(1))));
             }
         } catch (CertificateParsingException _) {
-            return Set.of();
+            return new TreeSet<>();
         }
         return names;
     }

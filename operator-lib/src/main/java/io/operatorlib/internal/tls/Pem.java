@@ -47,7 +47,7 @@ public final class Pem {
             for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
                 certificates.add((X509Certificate) certificate);
             }
-            return certificates;
+            return List.copyOf(certificates);
         } catch (CertificateException | IOException _) {
             return List.of();
         }

@@ -75,6 +75,7 @@ class WebhookServerTest {
         return send(server, method, path, body);
     }
 
+    @SuppressWarnings("ReferenceEquality") // UNKNOWN_SIZE is a marker
     private Reply send(WebhookServer to, String method, String path, byte[] body) throws Exception {
         SSLContext context = ClientSslContext.trusted(List.of(authority.certificate()));
         var url =

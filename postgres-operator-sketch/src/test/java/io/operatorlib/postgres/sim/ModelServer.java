@@ -412,6 +412,7 @@ final class ModelServer implements Server {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // as in FencingProxy, a new condition ends the connections
     public void admitWhile(BooleanSupplier holds) {
         if (condition != holds) {
             condition = holds;

@@ -222,6 +222,7 @@ final class PostgresModel {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // as in FencingProxy, a new condition ends the connections
     private void acknowledge() {
         waiting.removeIf(commit -> !commit.by().up() || commit.by().condition() != commit.under());
         for (var commit : List.copyOf(waiting)) {

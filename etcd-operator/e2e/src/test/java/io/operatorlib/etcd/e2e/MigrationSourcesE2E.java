@@ -29,6 +29,7 @@ import testsupport.Slow;
 @ExtendWith(SharedCluster.Resolver.class)
 @Slow
 @Timeout(900)
+@SuppressWarnings("InlineFormatString") // the long template would hide the tests
 class MigrationSourcesE2E {
     private static final String MIGRATE = "migrate old --to db";
 

@@ -36,6 +36,7 @@ import testsupport.StoreEmulator;
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(900)
 @Slow
+@SuppressWarnings("InlineFormatString") // the long template would hide the test
 class StoresE2E {
     private static final String MANIFESTS = """
             apiVersion: v1

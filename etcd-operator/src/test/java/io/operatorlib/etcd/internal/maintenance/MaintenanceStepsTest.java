@@ -426,8 +426,9 @@ final class MaintenanceStepsTest {
 
     @Test
     void theLeaderMovesLastAlsoBesideARefusedRequest() {
-        String requests = "'replaceMember':'db-x','restartAt':'%1$s','moveLeaderAt':'%1$s'";
-        var cluster = cluster(",'maintenance':{'requests':{" + requests.formatted("2030-01-01T00:00:00Z") + "}}", 1, 1);
+        String requests =
+                "'replaceMember':'db-x','restartAt':'%1$s','moveLeaderAt':'%1$s'".formatted("2030-01-01T00:00:00Z");
+        var cluster = cluster(",'maintenance':{'requests':{" + requests + "}}", 1, 1);
         cluster.generation++;
 
         assertThat(cluster.message("RequestsCompleted")).contains("moveLeaderAt 2030-01-01T00:00:00Z waits");

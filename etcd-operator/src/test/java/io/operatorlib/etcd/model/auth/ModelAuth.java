@@ -61,32 +61,37 @@ public final class ModelAuth implements EtcdAuth {
 
     @Override
     public void change(Change change, Duration atMost) {
-        if (change instanceof AddUser add) {
-            require(users.putIfAbsent(add.user(), new TreeSet<>()) == null, change);
-            passwords.put(add.user(), add.password());
-        } else if (change instanceof SetPassword set) {
-            require(passwords.replace(set.user(), set.password()) != null, change);
-        } else if (change instanceof DeleteUser delete) {
-            require(users.remove(delete.user()) != null, change);
-            passwords.remove(delete.user());
-        } else if (change instanceof AddRole add) {
-            require(roles.putIfAbsent(add.role(), new ArrayList<>()) == null, change);
-        } else if (change instanceof DeleteRole delete) {
-            require(roles.remove(delete.role()) != null, change);
-            users.values().forEach(granted -> granted.remove(delete.role()));
-        } else if (change instanceof GrantRole grant) {
-            require(grant.role().equals(ROOT) || roles.containsKey(grant.role()), change);
-            found(users, grant.user()).add(grant.role());
-        } else if (change instanceof Grant grant) {
-            var granted = found(roles, grant.role());
-            granted.removeIf(grant.permission()::hasRangeOf);
-            granted.add(grant.permission());
-            granted.sort(Comparator.comparing(Permission::start));
-        } else if (change instanceof Revoke revoke) {
-            require(found(roles, revoke.role()).removeIf(revoke.permission()::hasRangeOf), change);
-        } else {
-            require(found(users, ROOT).contains(ROOT), change);
-            enabled = ((Enable) change).enabled();
+        switch (change) {
+            case AddUser add -> {
+                require(users.putIfAbsent(add.user(), new TreeSet<>()) == null, change);
+                passwords.put(add.user(), add.password());
+            }
+            case SetPassword set -> require(passwords.replace(set.user(), set.password()) != null, change);
+            case DeleteUser delete -> {
+                require(users.remove(delete.user()) != null, change);
+                passwords.remove(delete.user());
+            }
+            case AddRole add -> require(roles.putIfAbsent(add.role(), new ArrayList<>()) == null, change);
+            case DeleteRole delete -> {
+                require(roles.remove(delete.role()) != null, change);
+                users.values().forEach(granted -> granted.remove(delete.role()));
+            }
+            case GrantRole grant -> {
+                require(grant.role().equals(ROOT) || roles.containsKey(grant.role()), change);
+                found(users, grant.user()).add(grant.role());
+            }
+            case Grant grant -> {
+                var granted = found(roles, grant.role());
+                granted.removeIf(grant.permission()::hasRangeOf);
+                granted.add(grant.permission());
+                granted.sort(Comparator.comparing(Permission::start));
+            }
+            case Revoke revoke ->
+                require(found(roles, revoke.role()).removeIf(revoke.permission()::hasRangeOf), change);
+            case Enable enable -> {
+                require(found(users, ROOT).contains(ROOT), change);
+                enabled = enable.enabled();
+            }
         }
     }
 

@@ -25,7 +25,7 @@ class ReturningQuorumTest {
     /** Longer than the write of one key takes, and shorter than the interval of the operator's polls. */
     private static final Duration MOMENT = Duration.ofMillis(50);
 
-    private enum Return {
+    enum Return {
         FOR_GOOD,
         /** The members hang again before the operator has seen their quorum. */
         FOR_ONE_WRITE,

@@ -52,18 +52,17 @@ public record ExternalValue(String source, String path, String text, String entr
         if (value == null || depth == 0) {
             return;
         }
-        if (value instanceof Optional<?> optional) {
-            flatten(source, path, optional.orElse(null), values, depth - 1);
-        } else if (value instanceof Collection<?> items) {
-            items.forEach(item -> flatten(source, path + "[]", item, values, depth - 1));
-        } else if (value instanceof Map<?, ?> map) {
-            map.forEach((key, item) -> flatten(source, path + "." + key, item, values, depth - 1));
-        } else if (value instanceof Record) {
-            for (RecordComponent component : value.getClass().getRecordComponents()) {
-                flatten(source, path + "." + component.getName(), read(component, value), values, depth - 1);
+        switch (value) {
+            case Optional<?> optional -> flatten(source, path, optional.orElse(null), values, depth - 1);
+            case Collection<?> items -> items.forEach(item -> flatten(source, path + "[]", item, values, depth - 1));
+            case Map<?, ?> map ->
+                map.forEach((key, item) -> flatten(source, path + "." + key, item, values, depth - 1));
+            case Record _ -> {
+                for (RecordComponent component : value.getClass().getRecordComponents()) {
+                    flatten(source, path + "." + component.getName(), read(component, value), values, depth - 1);
+                }
             }
-        } else {
-            values.add(new ExternalValue(source, path, toText(value), ""));
+            default -> values.add(new ExternalValue(source, path, toText(value), ""));
         }
     }
 

@@ -3,6 +3,7 @@ package io.operatorlib.testing.internal;
 import com.google.common.collect.Sets;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -52,6 +53,6 @@ public final class SentValues {
         }
         var common = new HashSet<>(ofClient.get(0).texts);
         ofClient.forEach(call -> common.retainAll(call.texts));
-        return common;
+        return Collections.unmodifiableSet(common);
     }
 }

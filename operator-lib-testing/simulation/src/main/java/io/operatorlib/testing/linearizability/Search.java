@@ -5,6 +5,7 @@ import io.operatorlib.testing.linearizability.RegisterHistory.Return;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -108,7 +109,7 @@ final class Search {
             }
         }
         states.addAll(later);
-        return states;
+        return Collections.unmodifiableList(states);
     }
 
     private void effect(State state, int slot, Operation operation, List<State> states) {
@@ -138,7 +139,7 @@ final class Search {
                 }
             }
         }
-        return states;
+        return Collections.unmodifiableList(states);
     }
 
     private void through(State state, int number, List<State> states) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 import testsupport.Slow;
 
+@SuppressWarnings("JUnitMethodInvoked") // the contract's test methods are what is tested here
 class OperatorContractTest {
     private static final String DOOR = "/api/v1/namespaces/default/configmaps/kitchen-door";
 

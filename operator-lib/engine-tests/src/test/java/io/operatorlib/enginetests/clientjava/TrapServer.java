@@ -168,7 +168,7 @@ final class TrapServer implements AutoCloseable {
             }
             exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().flush();
-            while (fault == met) {
+            while (fault.equals(met)) {
                 ApiWatch.Next next = watch.next(Duration.ofMillis(20));
                 if (next instanceof ApiWatch.Line line) {
                     exchange.getResponseBody().write((line.json() + "\n").getBytes(StandardCharsets.UTF_8));

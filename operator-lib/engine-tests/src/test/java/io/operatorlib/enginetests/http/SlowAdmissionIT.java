@@ -28,6 +28,7 @@ import testsupport.Slow;
 
 /** A third party's webhook that fails open is down, and an administrator gives the operator a Lease that outlasts it. */
 @Slow
+@SuppressWarnings("InlineFormatString") // the long template would hide the test
 class SlowAdmissionIT {
     private static final String LEASES = "/apis/coordination.k8s.io/v1/namespaces/default/leases/";
 

@@ -18,7 +18,7 @@ public final class SafeTrace implements Tracing.Trace {
     }
 
     public static Tracing.Trace begin(Tracing tracing, String controller, ResourceKey key) {
-        if (tracing == Tracing.NONE) {
+        if (Tracing.NONE.equals(tracing)) {
             return Tracing.Trace.NONE;
         }
         var safe = new SafeTrace(Tracing.Trace.NONE);

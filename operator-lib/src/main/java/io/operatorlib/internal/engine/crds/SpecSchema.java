@@ -118,13 +118,13 @@ record SpecSchema(JsonObject json) {
             for (int i = 0; i < before.size(); i++) {
                 for (int k = 0; k < free.size() && !pairs.containsKey(i); k++) {
                     if (test.test(before.get(i), now.get(free.get(k)))) {
-                        pairs.put(i, free.remove(k));
+                        pairs.put(i, free.remove(/* index */ k));
                     }
                 }
             }
         }
         for (int i = 0; i < before.size() && keys.isEmpty() && !free.isEmpty(); i++) {
-            pairs.computeIfAbsent(i, _ -> free.size() > 1 ? free.remove(0) : free.get(0));
+            pairs.computeIfAbsent(i, _ -> free.size() > 1 ? free.removeFirst() : free.getFirst());
         }
         return pairs;
     }

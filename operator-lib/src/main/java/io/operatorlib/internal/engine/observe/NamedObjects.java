@@ -17,6 +17,7 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.log.Loggers;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -175,7 +176,7 @@ public final class NamedObjects<S, T, C extends KubernetesObject, V> implements 
             return Set.of();
         }
         unreadable.remove(change.key());
-        return new TreeSet<>(index.sources(change.key()));
+        return Collections.unmodifiableSet(new TreeSet<>(index.sources(change.key())));
     }
 
     // a change that the projection hides would give the same observations

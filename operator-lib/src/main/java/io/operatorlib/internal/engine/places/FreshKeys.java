@@ -224,7 +224,7 @@ public final class FreshKeys {
             }
         }
         found.sort(Comparator.comparing(key -> busy.contains(key.namespace())));
-        return found;
+        return List.copyOf(found);
     }
 
     /** Notes that an extra thread has got a key. */

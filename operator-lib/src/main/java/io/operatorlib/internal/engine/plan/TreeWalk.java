@@ -89,30 +89,35 @@ final class TreeWalk<S, T> {
     }
 
     private void visit(Step step) throws InterruptedException {
-        if (step instanceof Step.Independent) {
-            int before = log.failures().size();
-            var part = new TreeWalk<>(run, hold, awaited, own, isActive);
-            part.walk(step.parts());
-            parts = parts.and(part.own).and(part.parts);
-            log.markIndependent(before);
-        } else if (step instanceof Step.Report report) {
-            Progress before = own.and(parts);
-            log.addReport(
-                    report.claim(),
-                    report.claim() instanceof Condition
-                            ? !before.hasFailed()
-                            : before.open().isEmpty());
-        } else if (step instanceof Step.Together group) {
-            if (hold != Hold.ALL
-                    && run.missingInputRule().map(rule -> rule.admits(group)).orElse(true)) {
-                run.sendTogether(group);
+        switch (step) {
+            case Step.Independent(var steps) -> {
+                int before = log.failures().size();
+                var part = new TreeWalk<>(run, hold, awaited, own, isActive);
+                part.walk(steps);
+                parts = parts.and(part.own).and(part.parts);
+                log.markIndependent(before);
             }
-            for (Step member : group.applies()) {
-                runStep(member);
+            case Step.Report report -> {
+                Progress before = own.and(parts);
+                log.addReport(
+                        report.claim(),
+                        report.claim() instanceof Condition
+                                ? !before.hasFailed()
+                                : before.open().isEmpty());
             }
-            run.endTogether();
-        } else {
-            runStep(step);
+            case Step.Together group -> {
+                if (hold != Hold.ALL
+                        && run.missingInputRule()
+                                .map(rule -> rule.admits(group))
+                                .orElse(true)) {
+                    run.sendTogether(group);
+                }
+                for (Step member : group.applies()) {
+                    runStep(member);
+                }
+                run.endTogether();
+            }
+            default -> runStep(step);
         }
     }
 

@@ -78,10 +78,11 @@ record UserSettings(
         return Base64.getEncoder().encodeToString((name + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 
+    /** The result is mutable, because client-java stores refreshed tokens in it. */
     private static Map<String, Object> oidc(Fields user) {
         var provider = user.object("auth-provider");
         if (provider.isEmpty()) {
-            return Map.of();
+            return new TreeMap<>();
         }
         String name = provider.get().text("name");
         if (!name.equals("oidc")) {

@@ -32,6 +32,7 @@ import testsupport.Slow;
 /** The dashboards and the alert rules on a real Prometheus that scrapes two replicas of the operator, and etcd 3.5 to 3.7. */
 @Timeout(900)
 @Slow
+@SuppressWarnings("InlineFormatString") // the long templates would hide the test
 class MonitoringE2E {
     /** The clusters without TLS, one for each minor version. */
     private static final List<String> PLAIN = List.of("v5", "v6", "v7");

@@ -28,6 +28,7 @@ import testsupport.Programs;
  * A real Kubernetes cluster of three nodes on this machine, with the images of the operator and etcd on every node, and an audit
  * log. The scripts in {@code tools/cluster} create it: {@code build}, {@code cluster} and {@code image}.
  */
+@SuppressWarnings("InlineFormatString") // the templates would hide the code that uses them
 public final class RealCluster implements AutoCloseable {
     static final int NODES = 3;
 

@@ -8,6 +8,7 @@ import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTls;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.TlsSpec;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,7 +47,7 @@ public final class RollbackGuard {
             changes.putAll(BootstrapRecord.replaceTemplate(map, template));
         }
         changes.entrySet().removeIf(change -> Objects.equals(change.getValue(), present.get(change.getKey())));
-        return changes;
+        return Collections.unmodifiableMap(changes);
     }
 
     private static Set<String> findOmitted(ClusterSpec stated, ClusterSpec effective) {

@@ -39,7 +39,10 @@ public final class EmptyValues {
      * The same record without empty texts and affinities in its optional fields, and in those of the records in it. Lists and
      * maps stay as they are: a label may be empty.
      */
-    @SuppressWarnings("unchecked") // the constructor is that of the given record
+    @SuppressWarnings({
+        "unchecked", // the constructor is that of the given record
+        "ReferenceEquality" // without returns its argument if it removes nothing
+    })
     public static <R extends Record> @Nullable R removed(@Nullable R given) {
         if (given == null) {
             return null;

@@ -77,7 +77,7 @@ public final class EnvOptions {
             names.entrySet().stream().sorted(Map.Entry.comparingByKey()).forEach(entry -> {
                 Object value = options.get(entry.getValue());
                 if (value != null) {
-                    String text = names == NUMBERS ? number(value.toString()) : value.toString();
+                    String text = NUMBERS.containsKey(entry.getKey()) ? number(value.toString()) : value.toString();
                     variables.add(new LinkedHashMap<>(Map.of("name", entry.getKey(), "value", text)));
                 }
             });

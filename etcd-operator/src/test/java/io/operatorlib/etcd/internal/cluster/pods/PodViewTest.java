@@ -18,8 +18,9 @@ final class PodViewTest {
                     + " lastState: {terminated: {message: 'panic: no certificate'}}}";
 
     private static PodView pod(String initContainers, String containers) {
-        String json = "{spec: {nodeName: n}, status: {initContainerStatuses: [%s], containerStatuses: [%s]}}";
-        return PodView.of(Codec.SHARED.decode(V1Pod.class, Json.parse(json.formatted(initContainers, containers))));
+        String json = "{spec: {nodeName: n}, status: {initContainerStatuses: [%s], containerStatuses: [%s]}}"
+                .formatted(initContainers, containers);
+        return PodView.of(Codec.SHARED.decode(V1Pod.class, Json.parse(json)));
     }
 
     @Test

@@ -71,7 +71,7 @@ public final class JsonValues {
     }
 
     private static JsonElement read(JsonReader reader, String path, List<String> duplicates) throws IOException {
-        switch (reader.peek()) {
+        return switch (reader.peek()) {
             case BEGIN_OBJECT -> {
                 var object = new JsonObject();
                 reader.beginObject();
@@ -84,7 +84,7 @@ public final class JsonValues {
                     object.add(name, read(reader, field, duplicates));
                 }
                 reader.endObject();
-                return object;
+                yield object;
             }
             case BEGIN_ARRAY -> {
                 var array = new JsonArray();
@@ -93,22 +93,16 @@ public final class JsonValues {
                     array.add(read(reader, path + "[" + array.size() + "]", duplicates));
                 }
                 reader.endArray();
-                return array;
+                yield array;
             }
-            case STRING -> {
-                return new JsonPrimitive(reader.nextString());
-            }
-            case NUMBER -> {
-                return number(reader.nextString());
-            }
-            case BOOLEAN -> {
-                return new JsonPrimitive(reader.nextBoolean());
-            }
+            case STRING -> new JsonPrimitive(reader.nextString());
+            case NUMBER -> number(reader.nextString());
+            case BOOLEAN -> new JsonPrimitive(reader.nextBoolean());
             default -> {
                 reader.nextNull();
-                return JsonNull.INSTANCE;
+                yield JsonNull.INSTANCE;
             }
-        }
+        };
     }
 
     private static JsonPrimitive number(String text) {

@@ -18,6 +18,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A new API server on the loopback interface, with controllers and one node. */
+@SuppressWarnings("InlineFormatString") // the template would hide the code that uses it
 public final class TestCluster implements Closeable {
     private static final String EGRESS_SOCKET = "egress";
 

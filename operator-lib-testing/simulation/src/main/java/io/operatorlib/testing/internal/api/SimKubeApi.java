@@ -176,6 +176,7 @@ public final class SimKubeApi implements KubeApi {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality") // the line that was held back, not an equal one
         public Next next(Duration atMost) throws InterruptedException {
             kernel.enter(process);
             long end = kernel.deadlineIn(atMost);

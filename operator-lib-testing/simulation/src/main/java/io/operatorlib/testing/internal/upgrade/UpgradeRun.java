@@ -237,6 +237,6 @@ public final class UpgradeRun {
         cluster.roleUse().forbidden().stream()
                 .limit(1)
                 .forEach(request -> problems.add("the operator's roles do not allow: " + request));
-        return problems;
+        return List.copyOf(problems);
     }
 }

@@ -143,8 +143,9 @@ class ReferencesOnRealServerIT {
     }
 
     private static void secret(KubeClient client, ResourceKey key, String password) {
-        String json = "{\"metadata\":{\"name\":\"%s\"},\"stringData\":{\"password\":\"%s\"}}";
-        client.apply(SECRETS, key, Json.parse(json.formatted(key.name(), password)), "user", true);
+        String json =
+                "{\"metadata\":{\"name\":\"%s\"},\"stringData\":{\"password\":\"%s\"}}".formatted(key.name(), password);
+        client.apply(SECRETS, key, Json.parse(json), "user", true);
     }
 
     private void awaitLength(KubeClient client, ResourceKey key, int length) throws InterruptedException {

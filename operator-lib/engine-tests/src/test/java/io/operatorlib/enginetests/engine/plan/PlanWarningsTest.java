@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /** A plan that may be a mistake is carried out, and the log names it once. */
 @Isolated
+@SuppressWarnings("JUnitMethodInvoked") // runs cases of another class again, to read their log
 class PlanWarningsTest {
     private final PlanCasesTest cases = new PlanCasesTest();
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.operatorlib");

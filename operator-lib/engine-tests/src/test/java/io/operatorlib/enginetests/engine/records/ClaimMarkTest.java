@@ -52,7 +52,7 @@ class ClaimMarkTest {
     private int replicas = 1;
     private String image = "import:1";
 
-    private enum Form {
+    enum Form {
         JOB,
         EXPIRING_JOB,
         ACTION

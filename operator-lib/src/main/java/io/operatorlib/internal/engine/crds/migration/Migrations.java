@@ -97,6 +97,6 @@ public record Migrations(CrdRegistration own, MigrationScope scope, InstalledCrd
                 left.add(migration);
             }
         }
-        return left;
+        return List.copyOf(left);
     }
 }

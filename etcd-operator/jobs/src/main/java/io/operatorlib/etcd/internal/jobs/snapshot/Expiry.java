@@ -114,7 +114,7 @@ public record Expiry(Duration age, boolean counted, List<String> spared, Optiona
                 found.add(snapshot);
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     /** The owner of an EtcdBackup's snapshots is NAMESPACE/NAME, or NAMESPACE/NAME/upgrade. Any other one is a user's. */

@@ -271,12 +271,12 @@ final class StoreLoginIT {
     void googleTakesATokenAndNoCredentialFileThatNamesFilesOrPrograms() throws IOException {
         try (var job = new StoreJob(stores, Kind.GOOGLE)) {
             var token = Files.writeString(job.file("token"), "token");
-            String federation =
-                    "{'type':'external_account','audience':'a','subject_token_type':'t','token_url':'TOKEN_URL','credential_source':%s}";
             for (String source :
                     List.of("{'file':'" + token + "'}", "{'executable':{'command':'touch " + job.file("ran") + "'}}")) {
-                job.login(
-                        Map.of("credentials.json", federation.formatted(source).replace('\'', '"')));
+                String federation =
+                        "{'type':'external_account','audience':'a','subject_token_type':'t','token_url':'TOKEN_URL','credential_source':%s}"
+                                .formatted(source);
+                job.login(Map.of("credentials.json", federation.replace('\'', '"')));
                 assertRefused(job, "must have the type service_account");
             }
             for (String broken :

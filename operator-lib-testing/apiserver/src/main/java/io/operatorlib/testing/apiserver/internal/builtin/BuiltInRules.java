@@ -135,7 +135,7 @@ public final class BuiltInRules implements KindRules {
     @Override
     public List<Cause> create(JsonObject object) {
         if (NAMELESS.contains(kind)) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<Cause> causes = new ArrayList<>(metadata.create(Json.object(object, "metadata")));
         finalizers(causes, Json.object(object, "metadata"));

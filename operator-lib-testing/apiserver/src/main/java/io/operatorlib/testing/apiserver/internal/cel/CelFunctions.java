@@ -226,13 +226,13 @@ final class CelFunctions {
         if (type instanceof ListType) {
             return List.class;
         }
-        if (type == SimpleType.STRING) {
+        if (type.equals(SimpleType.STRING)) {
             return String.class;
         }
-        if (type == SimpleType.INT) {
+        if (type.equals(SimpleType.INT)) {
             return Long.class;
         }
-        if (type == QUANTITY) {
+        if (type.equals(QUANTITY)) {
             return CelQuantity.class;
         }
         return Object.class;

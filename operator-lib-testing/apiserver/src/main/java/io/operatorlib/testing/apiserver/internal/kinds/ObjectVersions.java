@@ -88,7 +88,7 @@ public final class ObjectVersions {
         for (JsonObject object : objects) {
             converted.add(has(apiVersion, object) ? object : checked(object, answer.get(next++), apiVersion, failure));
         }
-        return converted;
+        return List.copyOf(converted);
     }
 
     /** Converts an object to the storage version. It loses the fields that the schema of that version lacks. */

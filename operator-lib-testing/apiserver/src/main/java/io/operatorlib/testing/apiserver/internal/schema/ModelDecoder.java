@@ -11,6 +11,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +75,7 @@ public final class ModelDecoder {
         if (decoder.refusal != null) {
             return new Decoded.Refused(context + decoder.refusal);
         }
-        return new Decoded.Read(Json.object(decoded), List.copyOf(decoder.unknown));
+        return new Decoded.Read(Json.object(Objects.requireNonNull(decoded)), List.copyOf(decoder.unknown));
     }
 
     /**

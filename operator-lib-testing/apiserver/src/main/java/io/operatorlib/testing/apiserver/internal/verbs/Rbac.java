@@ -134,7 +134,7 @@ public final class Rbac {
                     .filter(other -> wanted.matches(other))
                     .forEach(other -> rules.addAll(aggregate(other, visited)));
         }
-        return rules;
+        return List.copyOf(rules);
     }
 
     static List<JsonObject> aggregationSelectors(JsonObject role) {

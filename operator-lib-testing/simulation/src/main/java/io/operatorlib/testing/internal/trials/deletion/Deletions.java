@@ -71,7 +71,7 @@ public final class Deletions {
                     "the resources are deleted before any external write has succeeded",
                     stage -> deleteUnregistered(stage, survey)));
         }
-        return trials;
+        return List.copyOf(trials);
     }
 
     private static void deleteUnregistered(Stage stage, Survey survey) {

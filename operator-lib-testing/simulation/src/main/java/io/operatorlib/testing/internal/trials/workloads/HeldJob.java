@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** A Job of the operator whose pods a webhook keeps pending, so that a trial can let it fail. Every later Job succeeds. */
+@SuppressWarnings("InlineFormatString") // the templates would hide the code that uses them
 final class HeldJob {
     /** Long enough for the operator to see that the Job runs. */
     private static final Duration RUNNING = Duration.ofSeconds(10);

@@ -59,7 +59,7 @@ final class Choices {
 
     private void edit(List<Integer> order, int items) {
         Integer item = random.nextInt(items);
-        boolean present = order.remove(item);
+        boolean present = order.remove(/* element */ item);
         if (!present || random.nextBoolean()) {
             order.add(random.nextInt(order.size() + 1), item);
         }

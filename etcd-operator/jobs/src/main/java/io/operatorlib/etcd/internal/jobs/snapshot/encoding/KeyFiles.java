@@ -4,6 +4,7 @@ import io.operatorlib.etcd.internal.snapshot.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.SnapshotException.Reason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,10 +78,10 @@ final class KeyFiles {
      * The encoding that the byte order mark names, because Windows PowerShell redirects into UTF-16. The reader's own text is not used,
      * because it refuses a comment that an editor has saved in a code page such as Latin-1.
      */
-    private static String findEncoding(byte[] bytes) throws IOException {
+    private static Charset findEncoding(byte[] bytes) throws IOException {
         try (var reader = new UnicodeReader(new ByteArrayInputStream(bytes))) {
             reader.read(new char[0]); // reads only the mark
-            return reader.getEncoding();
+            return Charset.forName(reader.getEncoding());
         }
     }
 

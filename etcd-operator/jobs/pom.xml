@@ -14,6 +14,8 @@
   <properties>
     <!-- a program, not a library -->
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- the tests hash and encrypt snapshots, which is many times faster with the optimizing compiler -->
+    <test.jit>${test.jit.simulations}</test.jit>
     <jagged.version>1.0.0</jagged.version>
     <!-- Scripts and tests run the whole program from the classes and the folder lib there, in a checkout of any release. -->
     <program.folder>${project.basedir}/../target</program.folder>

@@ -27,6 +27,7 @@ class PortabilityTest {
     /** Other files, each with its reason. */
     private static final Map<String, String> EXCEPTIONS = Map.of(
             "apiserver/internal/http/Kubeconfig.java", "asks whether the file system has permissions",
+            "testsupport/MemoryTempDir.java", "asks first whether Linux's folder in memory exists",
             "testsupport/OrdinaryUser.java", "requires Linux first",
             "scenario/InstallationTest.java", "has the command of a container",
             "scenario/ScenarioTest.java", "replaces the shell in its scenario",

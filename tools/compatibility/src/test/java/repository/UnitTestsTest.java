@@ -31,6 +31,7 @@ class UnitTestsTest {
             "Run", "only integration tests run the program in a JVM of its own",
             "Manifests", "unit tests only read the files, and render no chart",
             "BuildOutput", "unit tests only ask for the paths",
+            "Writer", "a unit test only uses its record of a write",
             "Episodes", "a unit test only asks for the order of its faults");
 
     @Test

@@ -229,6 +229,7 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
+              <junit.jupiter.execution.parallel.config.executor-service>FORK_JOIN_POOL</junit.jupiter.execution.parallel.config.executor-service>
               <operatorlib.tests.lock>shared</operatorlib.tests.lock>
               <operatorlib.tests.deadlineSeconds>${operatorlib.tests.deadlineSeconds}</operatorlib.tests.deadlineSeconds>
             </systemPropertyVariables>
@@ -245,6 +246,7 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
+              <junit.jupiter.execution.parallel.config.executor-service>FORK_JOIN_POOL</junit.jupiter.execution.parallel.config.executor-service>
               <operatorlib.tests.lock>exclusive</operatorlib.tests.lock>
               <operatorlib.tests.deadlineSeconds>${operatorlib.tests.deadlineSeconds}</operatorlib.tests.deadlineSeconds>
             </systemPropertyVariables>

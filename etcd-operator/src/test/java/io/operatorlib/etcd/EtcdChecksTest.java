@@ -9,6 +9,7 @@ import io.operatorlib.testing.chaos.Neighbour;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import testsupport.Slow;
 
@@ -63,10 +64,9 @@ class EtcdChecksTest {
         return Checks.tests(scenario());
     }
 
-    /** All checks take minutes, so {@code mvn verify} makes a few runs of one of them. */
-    @TestFactory
-    Stream<DynamicTest> itSurvivesASampleOfCrashes() {
-        return Checks.tests(scenario(), Chaos.of(1).every(200))
-                .filter(check -> check.getDisplayName().equals("crashPoints"));
+    /** All checks take minutes, so {@code mvn verify} plays one seed of random faults. */
+    @Test
+    void itSurvivesRandomFaults() {
+        Chaos.of(1).faults(4).edits(1).over(Duration.ofMinutes(1)).play(scenario());
     }
 }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import testsupport.Slow;
@@ -50,10 +51,9 @@ class PostgresChecksTest {
         return Checks.tests(scenario());
     }
 
-    /** All checks take minutes, so {@code mvn verify} makes a few runs of one of them. */
-    @TestFactory
-    Stream<DynamicTest> itSurvivesASampleOfCrashes() {
-        return Checks.tests(scenario(), Chaos.of(1).every(200))
-                .filter(check -> check.getDisplayName().equals("crashPoints"));
+    /** All checks take minutes, so {@code mvn verify} plays one seed of random faults. */
+    @Test
+    void itSurvivesRandomFaults() {
+        Chaos.of(1).faults(4).edits(1).over(Duration.ofMinutes(1)).play(scenario());
     }
 }

@@ -236,7 +236,7 @@
             <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
             <excludedGroups>${test.excluded}</excludedGroups>
             <!-- simulations compute all the time: throughput counts, and a tenth of it is in the collector -->
-            <argLine>@{argLine} ${unsafe.allowed} ${test.memory} -Xms768m -XX:+UseParallelGC ${test.jit} -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
+            <argLine>@{argLine} ${unsafe.allowed} ${test.memory} -Xms768m -XX:+UseParallelGC -XX:+UseCompactObjectHeaders ${test.jit} -XX:ReservedCodeCacheSize=240m -Dsun.net.httpserver.nodelay=true</argLine>
           </configuration>
         </plugin>
         <plugin>

@@ -23,8 +23,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import testsupport.Checkout;
+import testsupport.LargeOnly;
 
 /** Applies the complete examples of the guides, as they stand on their pages, to the operator in a simulated cluster. */
+@LargeOnly
 final class GuideExamplesTest {
     private static final String RESOURCES = "/apis/etcd.database.coreos.com/v1/namespaces/default/";
     private static final Duration PATIENCE = Duration.ofMinutes(10);

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
 
@@ -56,6 +57,7 @@ final class PlannerTest {
         }
     }
 
+    @LargeOnly
     @Test
     void thePlannerFinishesIfEverythingItWaitsForHappens() {
         forEverySituation(Samples.size(3, 4), (members, size) -> {

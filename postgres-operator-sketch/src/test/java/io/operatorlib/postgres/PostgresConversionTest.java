@@ -3,9 +3,11 @@ package io.operatorlib.postgres;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.testing.contract.ConversionContract;
 import java.util.Set;
+import testsupport.LargeOnly;
 
 // region conversion
 /** Tests the conversion between both versions with generated objects. */
+@LargeOnly
 class PostgresConversionTest implements ConversionContract {
     @Override
     public Conversion<?, ?> conversion() {

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testsupport.LargeOnly;
 
 class PostgresReconcilerTest {
     private static final Meta META =
@@ -128,6 +129,7 @@ class PostgresReconcilerTest {
         assertThat(plan.applied(V1PersistentVolumeClaim.class)).isEmpty();
     }
 
+    @LargeOnly
     @Test
     void aNameThatNoServiceCanHaveIsRefusedBeforeAnythingIsCreated() {
         for (String name : List.of("my.db", "1db")) {

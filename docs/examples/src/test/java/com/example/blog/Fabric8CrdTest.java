@@ -52,8 +52,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.LargeOnly;
 
 /** Compares the schema of beans with what fabric8's generator makes of them, and their JSON with Jackson's. */
+@LargeOnly
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class Fabric8CrdTest {
     private static final String FORUMS = "/apis/example.com/v1/namespaces/default/forums";

@@ -31,7 +31,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
+@LargeOnly
 class DatabaseOperatorTest {
     private static final String SHOP = "/apis/example.com/v1/namespaces/default/databases/shop";
     private static final String BACKUP = "/apis/batch/v1/namespaces/default/jobs/shop-last-backup";
@@ -167,7 +169,8 @@ class DatabaseOperatorTest {
 
         awaitBackupOfExistingData();
         assertAllIsGone();
-        assertThat(Files.readString(Path.of("../writing-operators/finalizers.md")).replace('\n', ' '))
+        assertThat(Files.readString(Path.of("../writing-operators/finalizers.md"))
+                        .replace('\n', ' '))
                 .withFailMessage("the page lacks: %s", message)
                 .contains("```text " + message + " ```");
     }

@@ -18,8 +18,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** {@link FrozenServerIT} shows the same with a real PostgreSQL. */
+@LargeOnly
 class RotationInAnOutageTest {
     private static final String DATABASES = "/apis/example.com/v1/namespaces/default/databases";
 

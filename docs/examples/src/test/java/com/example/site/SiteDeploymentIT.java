@@ -39,8 +39,10 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import testsupport.Await;
+import testsupport.Slow;
 
 /** The generated manifest for one namespace, with two replicas of the operator that run from it under its roles. */
+@Slow
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(300)
 class SiteDeploymentIT {

@@ -20,8 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 /** What {@link io.operatorlib.Members} promises, with the whole engine. Each test also demands that no key is lost. */
+@LargeOnly
 class ValkeyMembersTest {
     private static final String SET = "/apis/apps/v1/namespaces/default/statefulsets/shop-valkey";
 

@@ -20,8 +20,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** What {@link io.operatorlib.external.ExternalSystem#hostedBy} promises, with the whole engine. */
+@LargeOnly
 class ValkeyUserTest {
     private final Shop shop = new Shop();
 

@@ -9,8 +9,10 @@ import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import io.operatorlib.testing.upgrade.Upgrades;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** Wikis as releases of the library have stored them. Never change these files. {@link WikiUpgradeTest} opens that of 0.5.0. */
+@LargeOnly
 class StoredWikisTest {
     private static final Path STORED = Path.of("src/test/resources/stored");
 

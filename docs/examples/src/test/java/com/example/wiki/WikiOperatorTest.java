@@ -14,10 +14,12 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testsupport.LargeOnly;
 import testsupport.Samples;
 import testsupport.Slow;
 
 /** The life of a wiki has each of the steps that manage children. */
+@LargeOnly
 class WikiOperatorTest {
     private static final String WIKI = "/apis/example.com/v1/namespaces/default/wikis/docs";
     private static final String CORE = "/api/v1/namespaces/default/";

@@ -11,7 +11,9 @@ import io.operatorlib.testing.cluster.SimulatedWorkloads;
 import io.operatorlib.testing.upgrade.Upgrades;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
+@LargeOnly
 class WikiUpgradeTest {
     // region upgrade-test
     private static final Path RELEASES = Path.of("src/test/resources/releases");

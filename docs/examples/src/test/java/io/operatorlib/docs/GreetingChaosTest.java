@@ -26,8 +26,8 @@ import org.junit.jupiter.api.TestFactory;
 import testsupport.LargeOnly;
 import testsupport.Slow;
 
+@LargeOnly
 class GreetingChaosTest {
-    @LargeOnly
     // region all-checks
     @TestFactory
     Stream<DynamicTest> thePageShowsTheText() {
@@ -54,7 +54,6 @@ class GreetingChaosTest {
     }
     // endregion
 
-    @LargeOnly
     @ChaosTest(seeds = 3)
     void onlyTheLastEditCounts(Chaos chaos) {
         var scenario = ChaosScenario.ofOperator("edits", GreetingOperator::operator)
@@ -68,7 +67,6 @@ class GreetingChaosTest {
         // endregion
     }
 
-    @LargeOnly
     @Test
     void itGetsAlongWithItsNeighbours() {
         var chaos = Chaos.of(1);
@@ -87,7 +85,6 @@ class GreetingChaosTest {
         assertThat(chaos.every(10).neighbours(single).times()).doesNotContainKey("SECOND_RESOURCE");
     }
 
-    @LargeOnly
     @Test
     void itCopesWithWhatUsersDo() throws IOException {
         var chaos = Chaos.of(1);

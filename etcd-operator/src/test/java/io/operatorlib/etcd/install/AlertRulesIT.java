@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Checkout;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /** The alert rules with promtool. Each case expects exactly one alert or none, at any time of its duration. */
 final class AlertRulesIT {
@@ -224,6 +225,7 @@ final class AlertRulesIT {
         check(expected);
     }
 
+    @Slow
     @Test
     void nothingFiresForAHibernatedClusterWhateverElseIsReported() throws Exception {
         var states = new ArrayList<ScrapedSeries>();
@@ -239,6 +241,7 @@ final class AlertRulesIT {
         checkSilent(states);
     }
 
+    @Slow
     @Test
     void nothingFiresInUsualOperation() throws Exception {
         var states = List.of(

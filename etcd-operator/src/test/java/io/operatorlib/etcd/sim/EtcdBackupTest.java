@@ -14,7 +14,6 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
 import testsupport.Sampled;
-import testsupport.ShortCase;
 import testsupport.Slow;
 
 /** Backups and restores on the model of etcd, with crashes and lost replies at a sample of the operator's crash points. */
@@ -159,7 +158,6 @@ class EtcdBackupTest {
                  "spec": {"cluster": "db", "store": %s, "schedule": {%s}}}""".formatted(STORE, schedule));
     }
 
-    @ShortCase
     @Test
     void aRefusedPodIsQuotedUntilTheBackupIsCorrected() {
         try (var sim = Sim.seeded(1)) {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
+import testsupport.Slow;
 
 /**
  * Seeded fault injection with the operator, its shipped role, and the model of etcd: one seed of each scenario in the gate,
@@ -23,6 +24,7 @@ class EtcdChaosTest {
 
     private final InstallManifestRbac role = TestCluster.shippedRole();
 
+    @Slow
     @Test
     void aResizedClusterRecoversFromAllFaults() {
         var chaos = seeds(16).faults(6).edits(2).over(Duration.ofMinutes(22));
@@ -60,6 +62,7 @@ class EtcdChaosTest {
         play(chaos, EtcdScenarios.changed(role));
     }
 
+    @Slow
     @Test
     void aClusterOnVolumesThatIsUpgradedAndChangedRecoversFromAllFaults() {
         var chaos = seeds(6).faults(6).edits(5).over(Duration.ofMinutes(22));

@@ -17,7 +17,6 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
 import testsupport.Sampled;
-import testsupport.ShortCase;
 import testsupport.Slow;
 
 /**
@@ -207,7 +206,6 @@ class EtcdRestoreTest {
         }
     }
 
-    @ShortCase
     @Test
     void ofTwoRestoresAtOnceTheSecondWaitsAndThenNeedsTheNewId() {
         try (var sim = Sim.seeded(1)) {

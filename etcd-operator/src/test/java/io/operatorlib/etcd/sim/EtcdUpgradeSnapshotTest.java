@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
-import testsupport.ShortCase;
 import testsupport.Slow;
 
 /** Upgrades that wait for a snapshot, on the model of etcd. */
@@ -148,7 +147,6 @@ class EtcdUpgradeSnapshotTest {
         }
     }
 
-    @ShortCase
     @Test
     void anUpgradeThatHasStoppedTheOnlyMemberIsSetBackWithoutAnotherSnapshot() {
         try (var sim = Sim.seeded(1)) {
@@ -169,6 +167,7 @@ class EtcdUpgradeSnapshotTest {
         }
     }
 
+    @Slow
     @Test
     void withoutTheFieldTheUpgradeGoesOn() {
         try (var sim = Sim.seeded(1)) {

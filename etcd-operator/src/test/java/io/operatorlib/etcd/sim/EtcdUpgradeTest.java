@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
-import testsupport.ShortCase;
 import testsupport.Slow;
 
 /** Changes of a running cluster on the model of etcd, which knows what happens to members that skip a minor version. */
@@ -160,7 +159,6 @@ class EtcdUpgradeTest {
         });
     }
 
-    @ShortCase
     @Test
     void aMemberKeepsItsVolumeAndItsIdThroughAnUpgrade() {
         play(true, "3.6.16", cluster -> {
@@ -211,6 +209,7 @@ class EtcdUpgradeTest {
         });
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("onVolumes")
     @Sampled

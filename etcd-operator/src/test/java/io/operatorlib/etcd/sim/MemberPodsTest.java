@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import testsupport.LargeOnly;
-import testsupport.ShortCase;
 
 /** Members' pods with a kubelet: their addresses and their probes. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -72,7 +71,6 @@ class MemberPodsTest {
 
     // ---- a volume reverts to an older copy ----
 
-    @ShortCase
     @Test
     void aFollowerOnAnOlderVolumeFailsAndIsReplaced() {
         try (var sim = Sim.seeded(1)) {

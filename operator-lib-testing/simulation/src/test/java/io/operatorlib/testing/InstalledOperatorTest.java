@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.LargeOnly;
 
 /** Scenarios that are made from an operator, with YAML and typed resources. */
 class InstalledOperatorTest {
@@ -72,6 +73,7 @@ class InstalledOperatorTest {
                 ConversionServer.at("https://notes.invalid:9443/convert", "notes"));
     }
 
+    @LargeOnly
     @ParameterizedTest
     @MethodSource("servers")
     void theOperatorHasItsConversionsAdmissionAndRoles(ConversionServer server) {

@@ -42,6 +42,7 @@ import testsupport.Checkout;
 import testsupport.ChildProcess;
 import testsupport.Command;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /**
  * The page on migration, with the real JOSDK and a real kube-apiserver. That server runs no pods. The test compares the UID and
@@ -137,6 +138,7 @@ class ShopMigrationIT {
         assertThat(billing.owners).containsExactly(Accounts.CLOSED);
     }
 
+    @Slow
     @Test
     void aStatefulSetKeepsItsTemplateBothWaysAndThenLosesAVariable() throws Exception {
         installCrdAndShop();

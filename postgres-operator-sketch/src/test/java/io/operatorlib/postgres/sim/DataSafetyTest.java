@@ -11,7 +11,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
-import testsupport.ShortCase;
 
 /** What the operator does not know, it does not take for absent. The model fails a test if data is created twice. */
 @LargeOnly
@@ -171,7 +170,6 @@ class DataSafetyTest {
     }
 
     @Test
-    @ShortCase
     void aReplicaThatWasCutOffWhileTheOperatorWasAwayIsPromotedOnlyWhenAUserAcceptsTheLoss() {
         createTwoAsynchronousInstances();
         cluster.world().cut("db-1", "db-2");

@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** A user exports a PostgresCluster with its Secret, and applies both to another Kubernetes cluster. */
+@LargeOnly
 class ExportedClusterTest {
     private static final String RESOURCE = TestCluster.CLUSTERS + "/" + TestCluster.NAME;
     private static final String SECRET = "/api/v1/namespaces/default/secrets/" + TestCluster.NAME + "-passwords";

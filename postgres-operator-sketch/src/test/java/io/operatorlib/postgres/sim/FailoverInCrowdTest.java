@@ -14,10 +14,10 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** One operator has 100 clusters. In 99 of them an instance is silent, so that each poll takes a second. All times are simulated. */
-@LargeOnly
+@Slow
 class FailoverInCrowdTest {
     private static final String CLUSTERS = "/apis/postgres.operatorlib.io/v1beta1/namespaces/fleet/postgresclusters";
     private static final String PODS = "/api/v1/namespaces/fleet/pods";

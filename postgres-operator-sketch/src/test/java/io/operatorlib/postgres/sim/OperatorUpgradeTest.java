@@ -9,8 +9,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 /** Today's operator takes over a running cluster from each recorded release. {@code -Doperatorlib.release=NAME} records this one. */
+@LargeOnly
 class OperatorUpgradeTest {
     private static final Path RELEASES = Path.of("src/test/resources/releases");
 

@@ -9,12 +9,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
+import testsupport.Slow;
 
 /** The PostgreSQL operator, as it is installed with two replicas, under the operator guidelines and beside its neighbours. */
-@LargeOnly
+@Slow
 @Sampled
 class PostgresGuidelinesTest extends OperatorContract<TestCluster> {
     private static final String UPGRADE = "image 15.9";

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
 import testsupport.Slow;
@@ -25,6 +26,7 @@ import testsupport.Slow;
  * The real operator and the real instances on the model of PostgreSQL, under their shipped roles, killed at each of
  * their effects.
  */
+@LargeOnly
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Sampled
 class PostgresSimulationTest {

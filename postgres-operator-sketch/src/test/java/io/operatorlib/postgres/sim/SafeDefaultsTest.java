@@ -10,8 +10,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 /** A new cluster gets the safe value, an omitted field never weakens a running cluster, and only an explicit value does. */
+@LargeOnly
 class SafeDefaultsTest {
     private static final String VOLUMES = ", \"storage\": {\"size\": \"1Gi\"}";
     private static final String RESOURCE = TestCluster.CLUSTERS + "/db";

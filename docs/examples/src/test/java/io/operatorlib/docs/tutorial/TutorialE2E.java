@@ -22,6 +22,7 @@ import testsupport.FreePorts;
 import testsupport.OrdinaryUser;
 import testsupport.Prerequisites;
 import testsupport.Programs;
+import testsupport.Slow;
 
 /**
  * Runs all commands of the tutorials, as a user who is not root, in a folder with a space.
@@ -97,6 +98,7 @@ class TutorialE2E {
         Command.of(command).run().successful();
     }
 
+    @Slow
     @Test
     void runEtcd(@TempDir Path place) throws Exception {
         Prerequisites.require(

@@ -51,6 +51,7 @@ final class CertificateLifetimesTest {
         System.out.println("lifetimes of certificates: " + SEEDS + " seeds, 0 outages");
     }
 
+    @LargeOnly
     @Test
     void applicationsGetADayToTrustANewAuthorityAlsoAfterACrashBeforeTheirSecretWasWritten() {
         new Run(58, 100).live();

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 /** Who reaches a cluster, and by which names. */
 final class ClusterAccessTest {
@@ -129,6 +130,7 @@ final class ClusterAccessTest {
         assertThat(issued.certificate("db-a", "tls").names()).contains("etcd.example.com");
     }
 
+    @LargeOnly
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             ,'extraNames':['https://etcd.example.com'] |                                                   | spec.tls.extraNames

@@ -12,7 +12,6 @@ import io.operatorlib.testing.Sim;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
-import testsupport.ShortCase;
 import testsupport.Slow;
 
 /** The history of a cluster is deleted only after its uploader has read it, or has had the time for that. */
@@ -39,7 +38,6 @@ final class CatchUpTest {
         cluster.sim().pass(time);
     }
 
-    @ShortCase
     @Test
     void aCompactionWaitsUntilTheUploaderHasCaughtUp() {
         try (var sim = Sim.seeded(1)) {

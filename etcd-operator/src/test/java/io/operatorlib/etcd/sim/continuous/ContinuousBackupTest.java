@@ -22,7 +22,6 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.LargeOnly;
-import testsupport.ShortCase;
 import testsupport.Slow;
 
 /** The uploader of an EtcdBackup, and what the status says about it. */
@@ -118,7 +117,6 @@ final class ContinuousBackupTest {
         }
     }
 
-    @ShortCase
     @Test
     void readyIsFalseWhileTheUploaderFailsLagsOrDoesNotAnswer() {
         try (var sim = Sim.seeded(1)) {

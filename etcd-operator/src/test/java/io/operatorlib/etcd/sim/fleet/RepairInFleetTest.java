@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** The cluster "db" replaces a member and grows while 99 others are slow. On a quiet day that takes 2 and 6 simulated seconds. */
 @LargeOnly
@@ -93,6 +94,7 @@ class RepairInFleetTest {
         sim.close();
     }
 
+    @Slow
     @Test
     void aZoneOutageOfTheOthersHardlyDelaysIt() {
         others.zoneIsDown = true;

@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
-import testsupport.ShortCase;
 import testsupport.Slow;
 
 /** Somebody deletes the volume claims of running members. The model of etcd checks that no acknowledged write is lost. */
@@ -43,7 +42,6 @@ class DeletedClaimsTest {
         return cases;
     }
 
-    @ShortCase
     @Test
     void aClusterWhoseClaimsWereDeletedHibernatesWithItsData() {
         try (var sim = Sim.seeded(1)) {
@@ -134,6 +132,7 @@ class DeletedClaimsTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void aPausedClusterOnlyWarns(int size) {

@@ -17,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
 import testsupport.Sampled;
-import testsupport.ShortCase;
 
 /** Corrupt members on the model of etcd, in which a new member copies the damage of the leader. */
 @LargeOnly
@@ -98,7 +97,6 @@ class EtcdCorruptionTest {
         });
     }
 
-    @ShortCase
     @Test
     void aMemberThatIsOnlyReportedLeavesTheServiceUntilAUserReplacesIt() {
         play(3, (sim, cluster) -> {

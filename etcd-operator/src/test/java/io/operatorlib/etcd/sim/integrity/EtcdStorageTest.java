@@ -17,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
 import testsupport.Samples;
-import testsupport.ShortCase;
 import testsupport.Slow;
 
 /** Changes of the storage on the model of etcd, which checks that no acknowledged write is lost. */
@@ -107,7 +106,6 @@ class EtcdStorageTest {
         }
     }
 
-    @ShortCase
     @Test
     void aClassThatDoesNotExistCostsNoMember() {
         try (var sim = Sim.seeded(1)) {

@@ -6,8 +6,10 @@ import io.operatorlib.testing.upgrade.Upgrades;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** Today's operator takes over a running cluster from each recorded release. {@code -Doperatorlib.release=NAME} records this one. */
+@LargeOnly
 class OperatorUpgradeTest {
     private static final Path RELEASES = Path.of("src/test/resources/releases");
 

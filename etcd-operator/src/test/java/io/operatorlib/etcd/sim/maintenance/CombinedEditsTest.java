@@ -9,7 +9,6 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import testsupport.LargeOnly;
-import testsupport.ShortCase;
 
 /** A wrong edit, or its correction, that comes together with another change. */
 @LargeOnly
@@ -41,7 +40,6 @@ class CombinedEditsTest {
                 () -> cluster.state().condition(type).contains(text));
     }
 
-    @ShortCase
     @Test
     void aCorrectionDoesNotWaitForThePreparationOfADowngrade() {
         start(1);

@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
-import testsupport.ShortCase;
 import testsupport.Slow;
 
 /** Maintenance on the model of etcd, which checks that only one member is taken down, never the leader, and only while all serve. */
@@ -135,7 +134,6 @@ class EtcdMaintenanceTest {
         }
     }
 
-    @ShortCase
     @Test
     void aFullDatabaseWhoseCopyDoesNotFitItsVolumeIsCompactedFirstIfTheSpecAllowsIt() {
         try (var sim = Sim.seeded(1)) {

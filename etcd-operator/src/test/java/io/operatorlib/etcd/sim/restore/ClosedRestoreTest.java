@@ -9,8 +9,10 @@ import io.operatorlib.testing.Sim;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** The restore of a cluster whose declared authentication cannot be enabled. */
+@LargeOnly
 class ClosedRestoreTest {
     @Test
     void aRestoreEndsOnlyWhenClientsAreAdmitted() {

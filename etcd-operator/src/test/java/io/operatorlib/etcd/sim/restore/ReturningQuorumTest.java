@@ -15,9 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import testsupport.LargeOnly;
 import testsupport.Slow;
 
 /** Two of three members hang, a recovery begins, and they return. No write is lost that the cluster has acknowledged before it was replaced. */
+@LargeOnly
 class ReturningQuorumTest {
     private static final String RESTORES = TestCluster.CLUSTERS.replace("etcdclusters", "etcdrestores");
     private static final String RECORD = "/api/v1/namespaces/default/configmaps/db-latch";

@@ -10,8 +10,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** An EtcdRestore begins only if it names the cluster whose data it replaces, and the state that it takes. */
+@LargeOnly
 class SafeguardsTest {
     private static final String STORE = "store: {type: S3, path: 'backups/etcd'}";
     private static final String RESTORES = TestCluster.CLUSTERS.replace("etcdclusters", "etcdrestores");

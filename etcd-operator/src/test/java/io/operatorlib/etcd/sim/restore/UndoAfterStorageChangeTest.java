@@ -8,8 +8,10 @@ import io.operatorlib.etcd.sim.TestCluster;
 import io.operatorlib.testing.Sim;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** A cluster that gives up its volumes between a restore and its undo. */
+@LargeOnly
 class UndoAfterStorageChangeTest {
     private static final String RESTORES = TestCluster.CLUSTERS.replace("etcdclusters", "etcdrestores");
 

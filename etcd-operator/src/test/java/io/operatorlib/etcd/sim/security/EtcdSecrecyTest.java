@@ -29,8 +29,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
+import testsupport.LargeOnly;
 
 /** Searches the log, and each version of the objects of a cluster, for private keys and passwords. */
+@LargeOnly
 @Isolated("changes the level of the log")
 class EtcdSecrecyTest {
     private static final String API = "/apis/etcd.database.coreos.com/v1/namespaces/default/";

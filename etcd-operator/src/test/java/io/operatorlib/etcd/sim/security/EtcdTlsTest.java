@@ -15,7 +15,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
-import testsupport.ShortCase;
 import testsupport.Slow;
 
 /** Clusters with TLS on the model of etcd, in which members connect only where both speak the same. */
@@ -43,6 +42,7 @@ class EtcdTlsTest {
         return Samples.everyNth(2, List.of(true, false));
     }
 
+    @Slow
     @ParameterizedTest
     @MethodSource("onVolumes")
     @Sampled
@@ -132,7 +132,6 @@ class EtcdTlsTest {
     }
 
     /** The members restart one after the other to trust the new authority, and then get certificates from it. */
-    @ShortCase
     @Test
     void aClusterWhoseAuthorityWasDeletedWithItsSpareGetsAnotherOne() {
         play(true, REQUIRED, cluster -> {

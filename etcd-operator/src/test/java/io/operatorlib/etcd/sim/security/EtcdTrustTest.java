@@ -21,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testsupport.LargeOnly;
 import testsupport.Sampled;
-import testsupport.ShortCase;
 import testsupport.Slow;
 
 /** Certificates and CAs change, while no member accepts plain text and all {@link Handshakes} succeed. */
@@ -156,7 +155,6 @@ class EtcdTrustTest {
         cluster.isStable();
     }
 
-    @ShortCase
     @Test
     void anInvalidOrDeletedSecretReachesNoMemberAndStopsNoReplacement() {
         start(false, VALIDATED);

@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testsupport.LargeOnly;
 
 /** The labels and annotations of volume claims follow the spec. */
 class ClaimLabelsTest {
@@ -27,6 +28,7 @@ class ClaimLabelsTest {
                 .toList();
     }
 
+    @LargeOnly
     @Test
     void existingNewAndRetiredClaimsFollowTheSpecWithoutARestartAndKeepTheLabelsOfOthers() {
         try (var sim = Sim.seeded(1)) {

@@ -19,10 +19,12 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
 
 /** Clusters that come back with another UID go on with their members and data. */
+@LargeOnly
 @Sampled
 class EtcdTakeBackTest {
     private static final String STORE = "\"store\": {\"type\": \"S3\", \"path\": \"backups/etcd\"}";

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
-import testsupport.ShortCase;
 
 /** An object whose labels were removed or overwritten does not count as deleted. */
 @LargeOnly
@@ -220,7 +219,6 @@ class LostLabelsTest {
                 Duration.ZERO));
     }
 
-    @ShortCase
     @Test
     void aMemberWhoseLabelIsRefusedCanBeReplaced() {
         try (var sim = Sim.seeded(1)) {

@@ -10,8 +10,10 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 /** A cluster on a platform that refuses fixed user IDs, as OpenShift does. */
+@LargeOnly
 class PlatformIdsTest {
     private static final String OPENSHIFT = "unable to validate against any security context constraint: [provider"
             + " restricted-v2: .containers[0].runAsUser: Invalid value: 65532: must be in the ranges: [1000, 1999]]";

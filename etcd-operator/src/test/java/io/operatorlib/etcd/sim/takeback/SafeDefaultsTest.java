@@ -20,6 +20,7 @@ import testsupport.LargeOnly;
 import testsupport.Sampled;
 
 /** What a manifest means that omits TLS, the storage, the retention or the compaction. */
+@LargeOnly
 class SafeDefaultsTest {
     private static final String SECRETS = Comeback.CORE + "secrets";
     private static final String RECORD = Comeback.CORE + "configmaps/db-latch";
@@ -100,7 +101,6 @@ class SafeDefaultsTest {
     }
 
     @Test
-    @LargeOnly
     @Sampled
     void aFirstBootstrapIsNeverPlainOrVolatileAfterACrashAtEachWrite() {
         var runs = new CrashSample(7, 11).run("the shortest manifest", 1, sim -> {

@@ -12,9 +12,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** The local cluster on a file system with drives and backslashes, and without POSIX permissions. */
 class WindowsFileSystemTest {
+    @LargeOnly
     @Test
     void aClusterWithSimulatedImagesRunsAPodAndLeavesNoFile() throws IOException {
         try (var windows = Jimfs.newFileSystem(Configuration.windows())) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,8 +34,11 @@ import testsupport.Samples;
 class MistakesTest {
     private static final String FINALIZER = "zoo.operatorlib.io/clean-up";
 
-    static List<Neighbour> neighbours() {
-        return Samples.everyNth(5, List.of(Neighbour.values()));
+    /** No other test of the gate has a standby, so each sample has that neighbour. */
+    static Stream<Neighbour> neighbours() {
+        var sample = Samples.everyNth(5, List.of(Neighbour.values()));
+        return Stream.concat(sample.stream(), Stream.of(Neighbour.LAGGING_STANDBY))
+                .distinct();
     }
 
     @ParameterizedTest

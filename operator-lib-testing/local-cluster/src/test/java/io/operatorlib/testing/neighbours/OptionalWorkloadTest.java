@@ -13,7 +13,9 @@ import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.UserAction;
 import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
+@LargeOnly
 class OptionalWorkloadTest {
     private static ChaosReport startNoPods(String optional) {
         var scenario = Apps.withWorkloads(ChaosScenario.ofOperator(

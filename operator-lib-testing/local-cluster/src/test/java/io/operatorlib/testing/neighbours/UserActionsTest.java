@@ -39,6 +39,7 @@ import testsupport.LargeOnly;
 import testsupport.Slow;
 
 /** Operators with one mistake that only a user's action reveals, each beside its corrected twin. */
+@LargeOnly
 class UserActionsTest {
     @TempDir
     Path folder;
@@ -73,7 +74,6 @@ class UserActionsTest {
                 sound -> scenario(sound ? Stores::withSearch : Stores::withSearchFilledOnce));
     }
 
-    @LargeOnly
     @Test
     void aPartThatIsOffLeavesNoChild() {
         assertFound(
@@ -86,7 +86,6 @@ class UserActionsTest {
                 }));
     }
 
-    @LargeOnly
     @Test
     void aPartThatReturnsIsRegisteredAgain() {
         assertFound(
@@ -104,7 +103,6 @@ class UserActionsTest {
                 }));
     }
 
-    @LargeOnly
     @Test
     void aUserMayBringTheObjectOfAPartThatIsOff() {
         assertFound(
@@ -116,7 +114,6 @@ class UserActionsTest {
                                 .stream().findFirst().map(report(seen)::delete).orElse(report(seen))));
     }
 
-    @LargeOnly
     @Test
     void podsMustGetTheirChangedVariables() {
         assertFound(
@@ -139,7 +136,6 @@ class UserActionsTest {
                 }));
     }
 
-    @LargeOnly
     @Test
     void aCopyNeedsChildrenWithOtherNames() {
         assertFound(
@@ -169,7 +165,6 @@ class UserActionsTest {
         assertThat(table).contains("passed only by reporting Ready=False");
     }
 
-    @LargeOnly
     @Test
     void aDeletedRecordMustNotStartAnew() {
         assertFound(
@@ -182,7 +177,6 @@ class UserActionsTest {
                 }));
     }
 
-    @LargeOnly
     @Test
     void aVolumeNeedsItsPassword() {
         String table = assertFound(
@@ -225,7 +219,6 @@ class UserActionsTest {
                 }));
     }
 
-    @LargeOnly
     @Test
     void aPodIsNotGivenUpForARefusedSuccessor() {
         assertFound(
@@ -293,7 +286,6 @@ class UserActionsTest {
                 .containsExactly("VARIABLE_CHANGED: no edit changes settings while pods run");
     }
 
-    @LargeOnly
     @Test
     void aServiceSelectsOnlyThePodsOfItsResource() {
         assertFound(
@@ -307,7 +299,6 @@ class UserActionsTest {
                                 Map.of("http", 80)))));
     }
 
-    @LargeOnly
     @Test
     void aResourceWithoutPodsIsNotReady() {
         assertFound(
@@ -318,7 +309,6 @@ class UserActionsTest {
                         .condition(sound ? Stores.web(seen).readyCondition() : Condition.ready(true, "Applied", ""))));
     }
 
-    @LargeOnly
     @Test
     void aRevertDoesNotWaitForPendingPods() {
         assertFound(
@@ -334,7 +324,6 @@ class UserActionsTest {
                 }));
     }
 
-    @LargeOnly
     @Test
     void aRevertDoesNotWaitForTheBrokenRollout() {
         assertFound(

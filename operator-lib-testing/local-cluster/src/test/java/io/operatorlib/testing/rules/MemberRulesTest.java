@@ -48,6 +48,7 @@ class MemberRulesTest {
         Shops.run(rule, Rings.scenario(bug).exempt(rule, subject, "intended"));
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"longOutages", "unreadyPods", "mountedFiles", "links", "slowRollouts", "scaleDowns"})
     void theCorrectOperatorPasses(String rule) throws Throwable {

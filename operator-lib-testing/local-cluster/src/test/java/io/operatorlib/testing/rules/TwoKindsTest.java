@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** The checks find the bugs of an operator with a server and its users, and pass the operator without them. */
 @LargeOnly
@@ -243,6 +244,7 @@ class TwoKindsTest {
         assertThatThrownBy(() -> Shops.run("earlyDeletions", scenario)).hasMessageContaining("is deleted alone");
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"sentSecrets", "lateReferences", "earlyDeletions"})
     void theCorrectOperatorPasses(String check) throws Throwable {

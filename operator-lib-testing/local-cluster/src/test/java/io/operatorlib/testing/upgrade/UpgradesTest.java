@@ -34,7 +34,6 @@ class UpgradesTest {
     @TempDir
     Path folder;
 
-    @ShortCase
     @ParameterizedTest
     @EnumSource(names = {"FIRST", "HARMLESS"})
     void aHarmlessReleasePasses(ShopRelease release) {

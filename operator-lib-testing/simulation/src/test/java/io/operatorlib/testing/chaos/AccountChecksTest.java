@@ -25,8 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 /** Bugs of an operator for database accounts that hide behind a part which is right. */
+@LargeOnly
 class AccountChecksTest {
     enum Bug {
         NONE,

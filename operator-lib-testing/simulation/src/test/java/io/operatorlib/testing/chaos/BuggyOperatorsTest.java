@@ -99,7 +99,6 @@ class BuggyOperatorsTest {
                 .contains("the Lease is stolen", "the Lease is deleted", "one replica is cut off");
     }
 
-    @ShortCase
     @Test
     void crashPointsFindABugSystematically() {
         var table = Chaos.of(1).crashPoints(BuggyOperator.TAKES_FOR_GRANTED.scenario());

@@ -26,8 +26,10 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** Each check finds its planted bug, and passes the operator without that bug. */
+@LargeOnly
 class ChecksTest {
     static void run(String check, ChaosScenario<?> scenario) throws Throwable {
         Checks.tests(scenario, Chaos.of(20))
@@ -57,7 +59,6 @@ class ChecksTest {
         assertFinds(check, bug, message);
     }
 
-    @LargeOnly
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             outages      | SWALLOWS_FAILED_REMOVAL | something is left in an external system
@@ -77,13 +78,13 @@ class ChecksTest {
         return Checks.tests(Topics.scenario(Bug.NONE), Chaos.of(1).every(20));
     }
 
-    @LargeOnly
+    @Slow
     @TestFactory
     Stream<DynamicTest> theCorrectOperatorPassesAllRuns() {
         return Checks.tests(Topics.scenario(Bug.NONE).edit("shrink", Topics.TOPIC, "a", _ -> new Topics.Spec(1)));
     }
 
-    @LargeOnly
+    @Slow
     @Test
     void theSingleChecksKeepTheirRules() {
         assertThat(Chaos.of(1).neighbours(Topics.scenario(Bug.REMEMBERS_NAMES)).table())
@@ -151,7 +152,6 @@ class ChecksTest {
                         "the setup waits for the operator", "withoutCheck(\"earlyDeletions\", reason)");
     }
 
-    @LargeOnly
     @Test
     void periodicWorkKeepsNoFaultFromTheDeletion() {
         assertThatThrownBy(() -> run(
@@ -202,7 +202,6 @@ class ChecksTest {
                 .hasMessageContaining("metadata.labels.level has kept its former value");
     }
 
-    @LargeOnly
     @Test
     void aWebhookMayRefuseTheDeletion() throws Throwable {
         var protection = AdmissionWebhook.of(Topics.TOPIC)

@@ -19,6 +19,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** A check that could not do its work does not pass. */
 class FalseGreenTest {
@@ -95,6 +96,7 @@ class FalseGreenTest {
                         "the schema accepts a new resource with {\"backup\":null}");
     }
 
+    @LargeOnly
     @Test
     void anActionThatBypassesTheSimulationFailsAlthoughThePollDoesNot() {
         var scenario = ChaosScenario.ofFixture(

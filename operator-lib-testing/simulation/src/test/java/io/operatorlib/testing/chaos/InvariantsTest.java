@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.LargeOnly;
 
 /** Each invariant is violated by a program with the matching bug. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -41,6 +42,7 @@ class InvariantsTest {
                 .contains("bug");
     }
 
+    @LargeOnly
     @Test
     void anExceptionThatEscapesAReconcilerAlthoughTheFinalStateIsRight(@TempDir Path folder) {
         var once = new ConcurrentSkipListSet<String>();

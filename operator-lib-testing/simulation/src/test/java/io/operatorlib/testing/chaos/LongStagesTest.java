@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** Shared runs find a bug that shows at only one of twelve writes of a stage, although other faults come before and after it. */
 @LargeOnly
@@ -53,6 +54,7 @@ class LongStagesTest {
     }
 
     /** Under a leader election, each write has a timeout that depends on the Lease, and so on earlier faults. */
+    @Slow
     @Test
     void theSharedRunsOfALeaderReachNineInTenOfTheirPoints() throws Throwable {
         var logger = (Logger) LoggerFactory.getLogger(Checks.class);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.LargeOnly;
 
 /** No failed run ends in a green test. */
 class LostFailuresTest {
@@ -43,6 +44,7 @@ class LostFailuresTest {
         });
     }
 
+    @LargeOnly
     @ExtendWith(MustFail.class)
     @ChaosTest
     void aReportThatIsDroppedFailsTheTest(Chaos chaos) {

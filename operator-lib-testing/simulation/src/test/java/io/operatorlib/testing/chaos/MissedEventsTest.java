@@ -158,7 +158,6 @@ class MissedEventsTest {
                 .isPositive();
     }
 
-    @ShortCase
     @Test
     void aRunWhoseFaultIsNotInjectedFails() {
         var first = new AtomicBoolean(true);
@@ -205,7 +204,6 @@ class MissedEventsTest {
         assertThat(ways).doesNotContain(BlindSpot.Way.HELD, BlindSpot.Way.SKIPPED);
     }
 
-    @ShortCase
     @Test
     void withoutDeletePreconditionsAnObjectOfAUserIsDeleted() {
         var scenario = deletesWrongColour(Safeguards.NO_DELETE_PRECONDITIONS);

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
+import testsupport.LargeOnly;
 import testsupport.Slow;
 
 @SuppressWarnings("JUnitMethodInvoked") // the contract's test methods are what is tested here
@@ -127,6 +128,7 @@ class OperatorContractTest {
         }
     }
 
+    @LargeOnly
     @Test
     void aBuggyOperatorFailsTheChaosTest() {
         assertThatThrownBy(Given.nothingBut(BuggyOperator.TAKES_FOR_GRANTED)::guideline7_itIsTestedAgainstAChaosMonkey)

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.opentest4j.TestAbortedException;
+import testsupport.LargeOnly;
 
 /** The properties with which an author gets a result after each edit. */
 @Isolated("sets system properties")
@@ -60,6 +61,7 @@ class QuickRunsTest {
         assertThatThrownBy(() -> Checks.tests(scenario)).hasMessageContaining("write a positive whole number");
     }
 
+    @LargeOnly
     @Test
     void aCheckForWhichTheBudgetHasNoTimeDoesNotPass() {
         var suite = new CheckSuite<>(scenario, Chaos.of(1));

@@ -31,6 +31,7 @@ import testsupport.LargeOnly;
 import testsupport.Slow;
 
 /** What failures say, what their replay options do, and what is logged. */
+@LargeOnly
 @Isolated("sets system properties")
 class ReportsTest {
     private static final String LOG = "operatorlib.sim.log";
@@ -104,7 +105,6 @@ class ReportsTest {
         assertThatThrownBy(() -> Chaos.of(1).play(Shops.sound("shop"))).hasMessageContaining("scenario/seed");
     }
 
-    @LargeOnly
     @Test
     void aCrashPointNamesTheObject() {
         assertThat(failureOf(() -> Chaos.of(1)

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.chaos.Shops.Status;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** What the comparisons around edits find, and what they accept. */
+@LargeOnly
 class SettledEditsTest {
     /** The cache has no use after the first edit, so the final state cannot show that it was missing. */
     private static ChaosScenario<SimCluster> withCache(boolean sound) {

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** Shared runs save time, and report a failure with one fault, which can be replayed. */
 @LargeOnly
@@ -37,6 +38,7 @@ class SharedRunsTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(strings = {"crashPoints", "missedEvents"})
     void aCorrectOperatorNeedsFewerRuns(String check) {

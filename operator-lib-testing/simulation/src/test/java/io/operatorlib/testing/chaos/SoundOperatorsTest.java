@@ -215,7 +215,6 @@ class SoundOperatorsTest {
                 .contains("shops/books/status");
     }
 
-    @ShortCase
     @Test
     void aSlowChangeGetsMoreTime(@TempDir Path folder) {
         var slow = Shops.scenario("warms up", seen -> {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
 
@@ -195,6 +196,7 @@ class LinearizabilityTest {
         return false;
     }
 
+    @LargeOnly
     @Test
     void longHistoriesOfEightClientsAreChecked() {
         var history = new ArrayList<Operation>();

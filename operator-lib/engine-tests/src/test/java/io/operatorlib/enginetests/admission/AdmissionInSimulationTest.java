@@ -51,6 +51,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** The production webhook manager in virtual time. Only the socket is replaced: each call checks the certificates. */
 class AdmissionInSimulationTest {
@@ -185,6 +186,7 @@ class AdmissionInSimulationTest {
         }
     }
 
+    @LargeOnly
     @Test
     void twoReplicasRefuseAndDefaultThroughSeveralRenewalsOfTheirAuthority() {
         var server = SERVER.validity(Duration.ofMinutes(3), Duration.ofMinutes(2));
@@ -278,6 +280,7 @@ class AdmissionInSimulationTest {
                 .hasMessageContaining("no endpoints");
     }
 
+    @LargeOnly
     @Test
     void anUpgradeWithOpenAdmissionChangesTheServiceOnceItExistsAndAllReplicasHaveItsCertificate() {
         var former = start(CONVERTING, WEBHOOK);

@@ -103,6 +103,7 @@ class AdmissionOnClustersIT {
                     readinessProbe: {httpGet: {path: /readyz, port: 8080}, periodSeconds: 1, timeoutSeconds: 30}
             """;
 
+    @Slow
     @Test
     void asPodsBehindAServiceOfALocalCluster(@TempDir Path folder) throws Exception {
         var image = LocalImage.java(

@@ -27,8 +27,10 @@ import java.util.Random;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.LargeOnly;
 
 /** Random types, compiled, made into definitions, and put to a server with values that fit and values that do not. */
+@LargeOnly
 class SchemaShapesTest {
     private static final int SHAPES = Integer.getInteger("operatorlib.crd.shapes", 120);
     private static final long SEED = Long.getLong("operatorlib.seed", 1);

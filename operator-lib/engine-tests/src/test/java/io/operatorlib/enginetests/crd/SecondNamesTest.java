@@ -35,6 +35,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.LargeOnly;
 
 /** A transition rule also holds in an edit that moves its field to another of its names. */
 class SecondNamesTest {
@@ -127,6 +128,7 @@ class SecondNamesTest {
             spares: {s: {name: d, diskType: a}} | spares: {s: {disk-type: %s}} | a | b
             """;
 
+    @LargeOnly
     @Test
     void anEditThatChangesTheNameIsRefusedOnlyIfItBreaksTheRule() throws Exception {
         try (var world = new World()) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 /** Today's library on the records that the release 0.3.0 has stored in a real cluster. Never change that file. */
 class StoredLedgersTest {
@@ -62,6 +63,7 @@ class StoredLedgersTest {
         assertThat(actions).isEmpty();
     }
 
+    @LargeOnly
     @ParameterizedTest
     @ValueSource(strings = {"1", "2"})
     void anActionThatHadBegunRunsOnceAlsoAfterARevert(String schema) {

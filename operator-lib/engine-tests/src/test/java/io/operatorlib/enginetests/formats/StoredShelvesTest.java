@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** Today's library on the records of external objects that the releases 0.5.0 and 0.6.0 have stored in a real cluster. */
 class StoredShelvesTest {
@@ -55,6 +56,7 @@ class StoredShelvesTest {
     }
 
     /** The condition {@code Remembered} of "many" is too small for all of its records. */
+    @LargeOnly
     @Test
     void theRecordsReportALaterLossAndAllowAPruning() throws IOException {
         getBoxes("many").remove("box-700");

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 /**
  * Today's library on what the rules of 0.2 have stored. Each test loads one resource with its children. No controller of workloads
@@ -36,6 +37,7 @@ class StoredShopsTest {
         sim.close();
     }
 
+    @LargeOnly
     @ParameterizedTest
     @ValueSource(strings = {"ready", "failed", "importing", "imported", "requested", "replaced"})
     void noPodRestartsNoPasswordChangesAndNoJobOrActionIsRepeated(String name) throws IOException {

@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** A value that cannot be written or read exactly fails its step, or makes its object undecodable. */
 class ExactValuesTest {
@@ -122,6 +123,7 @@ class ExactValuesTest {
                 .hasMessageContaining("does not fit into an int");
     }
 
+    @LargeOnly
     @Test
     void aWebhookForDeletionsAsksForTheCorrectionOfSuchANumber() {
         SimCluster cluster = installBesideStoredNumber(admitting());

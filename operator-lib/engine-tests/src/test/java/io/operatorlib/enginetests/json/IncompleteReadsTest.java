@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 /** Specs and statuses that their classes read only in part, without the module for fabric8. */
 class IncompleteReadsTest {
@@ -113,6 +114,7 @@ class IncompleteReadsTest {
         assertThat(observations.get(0).unknown()).isEmpty();
     }
 
+    @LargeOnly
     @Test
     void aStatusWithOnlyTheLibrarysFieldsIsAbsent() {
         start();

@@ -19,6 +19,7 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** Conversions that are not as they should be are caught, and shown on the smallest object. */
 class ConversionContractTest {
@@ -41,6 +42,7 @@ class ConversionContractTest {
                 Json.parse(complaint.substring(complaint.indexOf('{', complaint.indexOf("smallest")))), "spec");
     }
 
+    @LargeOnly
     @Test
     void aConverterThatForgetsAFieldIsCaughtOnAnObjectOfOneField() {
         Conversion<?, ?> forgetful = Conversion.hub(Websites.V2).spoke(Websites.V1, Websites::toHub, site -> {
@@ -69,6 +71,7 @@ class ConversionContractTest {
         assertThat(smallest(complaints.get(1)).keySet()).containsExactly("size");
     }
 
+    @LargeOnly
     @Test
     void aConverterThatThrowsIsCaughtOnAnObjectOfOneField() {
         Conversion<?, ?> fragile = Conversion.hub(Websites.V2)
@@ -147,6 +150,7 @@ class ConversionContractTest {
                 the smallest""");
     }
 
+    @LargeOnly
     @Test
     void defaultsSealedInterfacesAndUuidsSurviveAConversionThatChangesNothing() {
         assertThat(complaints(Shop.class, shop -> shop)).isEmpty();

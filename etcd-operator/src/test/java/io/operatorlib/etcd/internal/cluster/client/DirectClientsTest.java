@@ -20,6 +20,7 @@ import java.util.List;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import testsupport.LargeOnly;
 import testsupport.ProxyQuestions;
 
 @Isolated("replaces the proxy selector of the JVM")
@@ -69,6 +70,7 @@ class DirectClientsTest {
         }
     }
 
+    @LargeOnly
     @Test
     void aRequestByHttpsAcceptsOnlyTheCertificateOfItsMember() throws Exception {
         Instant now = Instant.now();

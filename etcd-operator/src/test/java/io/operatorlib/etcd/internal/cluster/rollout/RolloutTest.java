@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** Checks the decision about a rollout in every situation with up to four members. */
 final class RolloutTest {
@@ -135,6 +136,7 @@ final class RolloutTest {
         return List.copyOf(named);
     }
 
+    @LargeOnly
     @Test
     void noStepTakesDownASecondMember() {
         Map<String, Integer> seen = new TreeMap<>();

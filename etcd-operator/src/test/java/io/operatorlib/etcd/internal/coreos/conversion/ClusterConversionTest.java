@@ -2,8 +2,10 @@ package io.operatorlib.etcd.internal.coreos.conversion;
 
 import io.operatorlib.conversion.Conversion;
 import java.util.Set;
+import testsupport.LargeOnly;
 
 /** CoreOS's v1beta2 of clusters keeps the contract of conversions. */
+@LargeOnly
 class ClusterConversionTest implements CoreOsContract {
     @Override
     public Conversion<?, ?> conversion() {

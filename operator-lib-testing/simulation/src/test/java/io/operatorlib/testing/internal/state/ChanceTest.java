@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 /** What chance explains, and what it does not. */
 class ChanceTest {
@@ -147,6 +148,7 @@ class ChanceTest {
                 .hasSize(1);
     }
 
+    @LargeOnly
     @ParameterizedTest
     @ValueSource(strings = {"%1$s", "%2$s", "db://admin:%1$s@db:5432", "salt = %3$s\npassword = %1$s\n", "auth: %2$s"})
     void copiesOfARandomValueMustMatch(String form) {

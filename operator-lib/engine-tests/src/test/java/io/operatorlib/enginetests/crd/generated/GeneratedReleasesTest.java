@@ -17,10 +17,12 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
 
 /** Generated sequences of releases in the simulation. */
+@LargeOnly
 class GeneratedReleasesTest {
     private static final String REPLAY = "\nreplay: tools/test GeneratedReleasesTest -Doperatorlib.releases.replay=";
 

@@ -29,10 +29,12 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
 
 /** The informer against the API server's core, under the simulation: what is told is the difference of what was. */
+@LargeOnly
 @Sampled
 class InformerInSimulationTest {
     private static final KindRef MAPS = BuiltInKinds.of(V1ConfigMap.class);

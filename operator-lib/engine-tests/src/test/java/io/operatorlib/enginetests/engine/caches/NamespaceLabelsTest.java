@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** Namespaces that are selected by label while the operator runs. */
 class NamespaceLabelsTest {
@@ -72,6 +73,7 @@ class NamespaceLabelsTest {
         }
     }
 
+    @LargeOnly
     @Test
     void aLabelThatComesAndGoesQuicklyLosesNoResource() {
         for (long seed = 0; seed < 20; seed++) {

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
 
 /** Users edit resources and Secrets while the API server fails and the operator crashes. */
+@LargeOnly
 @Sampled
 class ReferencesUnderFaultsTest {
     private static final int NAMES = 4;

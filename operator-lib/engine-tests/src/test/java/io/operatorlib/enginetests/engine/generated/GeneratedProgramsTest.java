@@ -21,6 +21,7 @@ import testsupport.Samples;
 import testsupport.Slow;
 
 /** Generated programs in the simulation. */
+@LargeOnly
 class GeneratedProgramsTest {
     private static final String REPLAY = "\nreplay: mvn -q -pl :operator-lib-engine-tests -am test"
             + " -Dtest=GeneratedProgramsTest -Dsurefire.failIfNoSpecifiedTests=false -Doperatorlib.programs.replay=";
@@ -31,14 +32,12 @@ class GeneratedProgramsTest {
         simulateAll(Samples.size("operatorlib.programs", 5, 20), Program::seeded);
     }
 
-    @LargeOnly
     @Test
     @Sampled
     void programsAlsoSurviveExportsAndEarlyDeletionsAndNeverWaitNeedlessly() {
         simulateAll(Samples.size("operatorlib.programs", 5, 12), Program::seededWithEpisodes);
     }
 
-    @LargeOnly
     @Test
     @Sampled
     void withMarksOnClaimsProgramsAlsoSurviveLostVolumesReinstallationsAndFailedPods() {
@@ -104,7 +103,6 @@ class GeneratedProgramsTest {
                 .containsExactlyElementsOf(twoControllers ? expected.describeBeside(actual) : expected.describe());
     }
 
-    @LargeOnly
     @Test
     void aRefusedChildThatNoWatchShowsIsNotTrackedAndForgottenWithoutEnd() {
         var program = Program.of(Trait.PRUNES, Trait.CLUSTER_SCOPED, Trait.REMOTE_UNWATCHED)
@@ -115,13 +113,11 @@ class GeneratedProgramsTest {
         assertThat(Trial.simulate(program)).isEmpty();
     }
 
-    @LargeOnly
     @Test
     void anExportDoesNotSkipItsJob() {
         assertHolds(Program.of().part(Feature.FILLED).then(Move.EXPORT_TO_EMPTY_CLUSTER));
     }
 
-    @LargeOnly
     @Test
     void aPartThatIsTurnedOffAndOnDoesNotSkipItsJob() {
         assertHolds(Program.of(Trait.PRUNES)
@@ -129,13 +125,11 @@ class GeneratedProgramsTest {
                 .then(Move.TOGGLE_EXTRAS, Move.TOGGLE_EXTRAS));
     }
 
-    @LargeOnly
     @Test
     void aClaimIsNotPrunedBeforeItsCopy() {
         assertHolds(Program.of(Trait.PRUNES).part(Feature.COPIED).then(Move.TOGGLE_TYPO, Move.NEXT_VERSION));
     }
 
-    @LargeOnly
     @Test
     void aResumeOrAReinstallationRepeatsAnImportOnlyWithoutAMarkOnTheClaim() {
         assertOnlyRecordsOnTheResourceBreak(
@@ -148,7 +142,6 @@ class GeneratedProgramsTest {
                 Program.of().part(Feature.INITIALIZED).then(Move.REINSTALL));
     }
 
-    @LargeOnly
     @Test
     void anEmptyVolumeIsReadyOnlyWithoutAMarkOnTheClaim() {
         for (Feature feature : List.of(Feature.LOADED, Feature.INITIALIZED)) {
@@ -158,7 +151,6 @@ class GeneratedProgramsTest {
         }
     }
 
-    @LargeOnly
     @Test
     void aResourceReturnsAfterADeletionInTheForegroundThatNoOperatorHasSeen() {
         assertHolds(Program.of(Trait.PRUNES)
@@ -168,7 +160,6 @@ class GeneratedProgramsTest {
                 .then(Move.STOP, Move.DELETE_IN_FOREGROUND, Move.START, Move.CREATE));
     }
 
-    @LargeOnly
     @Test
     void aFailedPodKeepsNoChildThatIsTurnedOff() {
         assertHolds(Program.of(Trait.PRUNES)
@@ -182,19 +173,16 @@ class GeneratedProgramsTest {
         assertThat(Trial.simulate(program.with(Trait.MARKS_CLAIMS))).isEmpty();
     }
 
-    @LargeOnly
     @Test
     void aCopyUnderAnotherNameHasItsOwnAccount() {
         assertHolds(Program.of().part(Feature.ACCOUNT).then(Move.EXPORT_AS_COPY, Move.DELETE_COPY));
     }
 
-    @LargeOnly
     @Test
     void aDeletionBeforeReadinessWaitsForTheLastBackup() {
         assertHolds(Program.of().part(Feature.ACCOUNT).then(Move.TOGGLE_TYPO, Move.DELETE));
     }
 
-    @LargeOnly
     @Test
     void aCleanupUsesARestoredServerThatNoPlanHasAdopted() {
         assertThat(Trial.simulate(Program.of().part(Feature.ACCOUNT).then(Move.STOP, Move.RESTORE, Move.DELETE)))

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import testsupport.LargeOnly;
 
 /** Requests, threads and look-ups at one and at ten times the size. The benchmark {@code Growth} measures the CPU time. */
 class GrowthTest {
@@ -93,6 +94,7 @@ class GrowthTest {
         }
     }
 
+    @LargeOnly
     @Test
     void tenTimesTheResourcesCostTenTimesTheWritesAndNothingElse() {
         var costs = new ArrayList<Cost>();

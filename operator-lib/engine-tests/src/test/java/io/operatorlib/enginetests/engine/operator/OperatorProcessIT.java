@@ -42,6 +42,7 @@ import testsupport.Await;
 import testsupport.Checkout;
 import testsupport.ChildProcess;
 import testsupport.Command;
+import testsupport.Slow;
 
 /** {@code Operator.run()} as what it is: the program of a process. */
 class OperatorProcessIT {
@@ -175,6 +176,7 @@ class OperatorProcessIT {
         }
     }
 
+    @Slow
     @Test
     void itPrintsWhatItIsAskedForAndEnds() throws Exception {
         var server = ApiServer.create(scheduler);

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** The plan of each App applies a ConfigMap, and then a topic on the App's broker. A call of a broker has 30 seconds. */
 @LargeOnly
@@ -110,6 +111,7 @@ class SickServerTest {
         return crowd.time(() -> wanted.equals(topics.get(name)));
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"HANGS, false, 8", "HANGS, true, 4", "BLOCKS, false, 8", "BLOCKS, true, 4"})
     void anEditRunsUpToTheStepOfABrokerThatIsDown(Health health, boolean declaresServers, int places) {
@@ -147,6 +149,7 @@ class SickServerTest {
         assertThat(listingsOf("east").mostOpen).isEqualTo(places);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"HANGS, false, 4", "HANGS, true, 2", "SLOW, false, 4", "SLOW, true, 2"})
     void aPlanRunsUpToItsWriteWhileOtherWritesWaitForTheBroker(Health health, boolean declaresServers, int places) {
@@ -168,6 +171,7 @@ class SickServerTest {
     }
 
     /** The limits are what release 0.5.0 reached with its fixed numbers of workers and polls. */
+    @Slow
     @ParameterizedTest
     @CsvSource({
         "false, 20, false, 28",

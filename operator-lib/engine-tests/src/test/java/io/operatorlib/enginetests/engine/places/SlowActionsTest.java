@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** The plan of each App of the crowd registers it at a server. */
 @LargeOnly
@@ -60,6 +61,7 @@ class SlowActionsTest {
         crowd.editAll();
     }
 
+    @Slow
     @ParameterizedTest
     @EnumSource(names = {"HANGS", "SLOW", "BLOCKS"})
     void anEditAndADeletionPassThreeHundredSlowActions(Health health) {
@@ -125,7 +127,6 @@ class SlowActionsTest {
     }
 
     @Test
-    @ShortCase
     void aCrowdGetsTheWorkersAndOneExtraThreadWhichAreAllListed() {
         start(20, controller -> controller);
         editAllWhile(Health.HANGS, Duration.ZERO);
@@ -155,8 +156,8 @@ class SlowActionsTest {
         assertThat(crowd.gauge(BUSY)).isEqualTo(workers);
     }
 
+    @Slow
     @Test
-    @ShortCase
     void aServerWithACapacityGetsAllWorkDoneAndLosesNone() {
         start(200, controller -> controller);
 

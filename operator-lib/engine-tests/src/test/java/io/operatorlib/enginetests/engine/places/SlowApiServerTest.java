@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** Requests to the API server are slow: those for the crowd because of a webhook, or all because the server is overloaded. */
 @LargeOnly
@@ -129,6 +130,7 @@ class SlowApiServerTest {
         }
     }
 
+    @Slow
     @Test
     void aBurstDoesNotOverrunAWebhookThatOthersNeed() {
         Burst limited = editBehindLimitedWebhook(controller -> controller.workers(4));
@@ -163,6 +165,7 @@ class SlowApiServerTest {
         }
     }
 
+    @Slow
     @ParameterizedTest
     @ValueSource(ints = {30, 100, 200, 400})
     void anOverloadedServerIsNoWorseOffThanWithFourWorkers(int millisPerRequest) {

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
+import testsupport.Slow;
 
 /** Each App polls a server every ten seconds, with a deadline of five. The other App has a server that always answers. */
 @LargeOnly
@@ -78,6 +79,7 @@ class SlowPollsTest {
         return crowd.time(() -> crowd.cluster.isReady(APP, OTHER) == otherWorks);
     }
 
+    @Slow
     @ParameterizedTest
     @CsvSource({"HANGS, 0", "SLOW, 4", "BLOCKS, 60"})
     void aChangeShowsWithinTwoRoundsBesideThreeHundredSlowServers(Health health, int seconds) {
@@ -97,7 +99,6 @@ class SlowPollsTest {
     }
 
     @Test
-    @ShortCase
     void anEditThatNeedsAnActionAndASecondPollPassesTheCrowd() {
         crowd.start(scheduler -> Crowd.controller()
                 .polls(Check.class, ofSeconds(10), seen -> {
@@ -167,7 +168,6 @@ class SlowPollsTest {
     }
 
     @Test
-    @ShortCase
     void pollsThatIgnoreTheirInterruptCauseNoRestartAndKeepOneThreadEach() {
         start(40, Controller::serverPerResource);
         server.fallSick(Health.BLOCKS, ofSeconds(60));
@@ -177,8 +177,8 @@ class SlowPollsTest {
         assertThat(timeChangeOfOther()).isLessThanOrEqualTo(ofSeconds(11));
     }
 
+    @Slow
     @Test
-    @ShortCase
     void aLargeReferencedObjectCountsForEachWaitingPoll() {
         crowd.cluster.create(Json.parse("""
                 {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"namespace": "default", "name": "bundle"}, "data": {"ca.crt": "%s"}}
@@ -193,8 +193,8 @@ class SlowPollsTest {
         assertThat(server.mostOpen).isBetween(ExternalStatePoller.PLACES + 1, 30);
     }
 
+    @Slow
     @Test
-    @ShortCase
     void aSharedServerWithACapacityAnswersEveryPollInTime() {
         start(300, controller -> controller);
 

@@ -39,6 +39,7 @@ import testsupport.Slow;
  */
 @LargeOnly
 class StatementsPassChecksTest {
+    @Slow
     @ParameterizedTest
     @EnumSource(names = {"RUN_ONCE", "RUN_ONCE_ON", "REMEMBER_AND_FORGET", "GENERATE_ROTATED"})
     void aCrashLeavesNoRecordBehind(Statement statement) {

@@ -26,8 +26,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 /** When a backup runs again, and what a cleanup does while its last backup is missing. */
+@LargeOnly
 class BackupJobsTest {
     private final Apps apps = new Apps();
 

@@ -42,8 +42,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 /** An import into a database runs once for each volume. The spec is the source of the import, or "suspended". */
+@LargeOnly
 class ClaimMarkTest {
     private static final String CLAIMS = "/api/v1/namespaces/default/persistentvolumeclaims";
     private static final String MARK = "done.operatorlib.io/import";

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 /** The success of a plain Job does not count for the successor of a claim to which the Job could write. */
 class MountedClaimsTest {
@@ -76,6 +77,7 @@ class MountedClaimsTest {
         apps.settle();
     }
 
+    @LargeOnly
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theJobRunsAgainOnlyIfTheUserAsksForIt(boolean jobIsGone) {

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 
 /** A record belongs to one resource, and ends with its child. */
 class RecordLifeTest {
@@ -58,6 +59,7 @@ class RecordLifeTest {
                         .prune();
     }
 
+    @LargeOnly
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aJobRunsAgainAfterItsPartWasOff(boolean jobIsGone) {
@@ -222,6 +224,7 @@ class RecordLifeTest {
         assertThat(apps.eventReasons()).contains("CopiedResource");
     }
 
+    @LargeOnly
     @ParameterizedTest
     @CsvSource({"keep, 1", "discard, 2"})
     void anExportUnderTheSameNameAsksWhetherItHasTheData(String answer, int jobs) {

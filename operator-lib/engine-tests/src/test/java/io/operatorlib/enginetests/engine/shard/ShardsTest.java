@@ -40,6 +40,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
 
@@ -434,6 +435,7 @@ class ShardsTest {
         return Samples.seeds(0, Samples.size("operatorlib.shards.seeds", 3, 20));
     }
 
+    @LargeOnly
     @Sampled
     @ParameterizedTest
     @MethodSource("seeds")

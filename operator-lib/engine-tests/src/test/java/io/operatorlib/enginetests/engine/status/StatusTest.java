@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import testsupport.Slow;
 
 class StatusTest {
     private static final Controller<GreetingSpec, GreetingStatus> CONTROLLER = Controller.of(World.GREETING)
@@ -258,6 +259,7 @@ class StatusTest {
         }
     }
 
+    @Slow
     @Test
     void t3_aThousandObjectsThatFailOnceAreAllTriedAgainWithinTheirOwnBackOff() {
         try (var world = new World()) {

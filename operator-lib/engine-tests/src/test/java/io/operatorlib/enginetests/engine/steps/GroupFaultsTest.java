@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testsupport.LargeOnly;
 import testsupport.Slow;
 
 /** Crashes and a lost leadership between the requests of one group. */
@@ -88,6 +89,7 @@ class GroupFaultsTest {
         assertThat(report.injected()).isEqualTo(report.runs());
     }
 
+    @LargeOnly
     @Test
     void crashPointsFindAReconcilerThatTakesAGroupForAtomic() {
         var scenario =

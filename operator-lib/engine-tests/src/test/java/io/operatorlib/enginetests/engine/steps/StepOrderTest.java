@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testsupport.LargeOnly;
 
 /** Where a plan stops. */
 class StepOrderTest {
@@ -36,6 +37,7 @@ class StepOrderTest {
     }
 
     /** Each plan follows one that has applied the ConfigMap and the claim "old", and has stored the value "known". */
+    @LargeOnly
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             rolling map                  | waiting done                 | True

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
 import testsupport.Slow;
 
 /** The Secrets "admin" and "west" name two brokers. All times are simulated. */
@@ -74,6 +75,7 @@ class SeveralServersTest {
         return broker.sim.elapsed().minus(begin);
     }
 
+    @LargeOnly
     @ParameterizedTest
     @ValueSource(strings = {"update", "list"})
     void aServerThatHangsDelaysNoEditForAnother(String calls) {
@@ -110,6 +112,7 @@ class SeveralServersTest {
         assertThat(western).allMatch(name -> broker.cluster.isReady(TENANT, name));
     }
 
+    @LargeOnly
     @ParameterizedTest
     @ValueSource(strings = {"update", "list"})
     void callsThatIgnoreTheirDeadlineHoldUpNoOtherServer(String calls) {

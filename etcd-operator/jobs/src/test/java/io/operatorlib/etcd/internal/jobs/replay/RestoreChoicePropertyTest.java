@@ -16,10 +16,12 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.LargeOnly;
 import testsupport.Sampled;
 import testsupport.Samples;
 
 /** The snapshot program against a {@link StoreModel}. For more stores: {@code -Doperatorlib.stores=1000}. */
+@LargeOnly
 @Sampled
 final class RestoreChoicePropertyTest {
 

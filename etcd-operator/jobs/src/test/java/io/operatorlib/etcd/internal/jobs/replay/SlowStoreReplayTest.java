@@ -32,8 +32,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.LargeOnly;
 
 /** A replay from a store in which each request takes time. */
+@LargeOnly
 final class SlowStoreReplayTest {
     private static final int SEGMENTS_OF_A_DAY = 17_280;
 

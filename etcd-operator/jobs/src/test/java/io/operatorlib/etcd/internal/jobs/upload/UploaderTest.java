@@ -26,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.LargeOnly;
+import testsupport.Slow;
 
 /** What an uploader stores and reports, in fake time. */
 final class UploaderTest {
@@ -153,6 +155,7 @@ final class UploaderTest {
         rig.assertEachEventIsStoredOnce();
     }
 
+    @LargeOnly
     @Test
     void underRandomFaultsAllEventsAreStoredAndNoTimeIsWrong() throws IOException {
         rig.latency = Duration.ofMillis(100);
@@ -462,6 +465,7 @@ final class UploaderTest {
                 .hasSize(1);
     }
 
+    @Slow
     @Test
     void aNewUploaderRecordsWithinHalfAMinuteBesideTenThousandSnapshotsAndReadsEachManifestOnce() {
         for (int hour = 0; hour < 10_000; hour++) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testsupport.LargeOnly;
 
 final class FolderStoreTest {
     @Test
@@ -21,6 +22,7 @@ final class FolderStoreTest {
         }
     }
 
+    @LargeOnly
     @Test
     void aFileThatVanishesDuringAListingHidesNoOther(@TempDir Path folder) {
         var store = new FolderStore(folder);

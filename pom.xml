@@ -108,7 +108,9 @@
     <test.memory>-XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=256m</test.memory>
     <!-- what tests print goes to target/surefire-reports/*-output.txt -->
     <test.quiet>true</test.quiet>
-    <test.excluded>(large-only | slow) &amp; !short-case</test.excluded>
+    <test.excluded>(large-only | slow) &amp; !short-case ${test.static}</test.excluded>
+    <!-- empty where the tests with @StaticCheck run too -->
+    <test.static>| static-check</test.static>
     <!-- for each test without a @Timeout: see testsupport.Deadlines -->
     <operatorlib.tests.deadlineSeconds>600</operatorlib.tests.deadlineSeconds>
 
@@ -686,7 +688,7 @@
       </build>
     </profile>
 
-    <!-- With -Dlint, as in the gate: Error Prone for all sources, and NullAway for the main ones. -->
+    <!-- With -Dlint, as in the gate: Error Prone for all sources, NullAway for the main ones, and the tests with @StaticCheck. -->
     <profile>
       <id>lint</id>
       <activation>
@@ -695,6 +697,7 @@
         </property>
       </activation>
       <properties>
+        <test.static/>
         <!-- matters of style -->
         <errorprone.style>-Xep:BoxingComparator:OFF -Xep:EffectivelyPrivate:OFF -Xep:InlineMeSuggester:OFF -Xep:InvalidBlockTag:OFF -Xep:MissingSummary:OFF -Xep:SameNameButDifferent:OFF -Xep:StringSplitter:OFF</errorprone.style>
         <!-- the most expensive checks for libraries and annotations that this project does not use -->

@@ -49,7 +49,7 @@ run_scripts() { tools/check-scripts; }
 
 run_format() { nice mvn -B -ntp -q -T1 spotless:check; }
 
-run_checks() { build_and_test checks; }
+run_checks() { build_and_test checks -Dtest.static=; }
 
 run_verify() { build_and_test verify -Dlint; }
 

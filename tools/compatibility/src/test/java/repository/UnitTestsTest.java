@@ -12,11 +12,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import testsupport.Checkout;
+import testsupport.StaticCheck;
 
 /**
  * A class named {@code *Test} starts no process, neither itself nor through other test code, because {@code mvn verify} needs
  * nothing but a JDK.
  */
+@StaticCheck
 class UnitTestsTest {
     private static final Pattern STARTS_PROCESS =
             Pattern.compile("\\b(ProcessBuilder|Subprocess)\\b|getRuntime\\(\\)\\.exec");

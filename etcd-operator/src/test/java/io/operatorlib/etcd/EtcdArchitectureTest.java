@@ -53,6 +53,7 @@ import java.util.stream.Stream;
 import javax.annotation.processing.Generated;
 import org.junit.jupiter.api.Test;
 import testsupport.LibraryInternals;
+import testsupport.StaticCheck;
 
 /**
  * The structure of the etcd operator: which packages and classes may depend on which.
@@ -60,6 +61,7 @@ import testsupport.LibraryInternals;
  * <p>The core runs a cluster and knows no feature. Each feature is one package tree on top of the core. Only the composition knows
  * all features.
  */
+@StaticCheck
 final class EtcdArchitectureTest {
     private static final String ROOT = "io.operatorlib.etcd";
 

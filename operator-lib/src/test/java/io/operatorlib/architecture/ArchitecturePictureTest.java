@@ -23,8 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
+import testsupport.StaticCheck;
 
 /** The picture of the layers in the manual's page on the architecture shows the library as it is. */
+@StaticCheck
 class ArchitecturePictureTest {
     private final Map<String, String> boxByName = new HashMap<>();
     private Document picture;

@@ -20,8 +20,10 @@ import java.util.ArrayList;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import testsupport.StaticCheck;
 
 /** What may know what. */
+@StaticCheck
 class LayersTest {
     static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

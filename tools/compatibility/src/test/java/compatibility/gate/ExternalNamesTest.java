@@ -13,11 +13,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import testsupport.StaticCheck;
 
 /**
  * Clusters, scripts, dashboards and alerts go on with a new version: condition reasons, annotations, metrics, arguments
  * and environment variables keep their names.
  */
+@StaticCheck
 class ExternalNamesTest {
     private static SortedSet<String> metrics;
 

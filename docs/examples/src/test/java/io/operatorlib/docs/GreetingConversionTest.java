@@ -3,7 +3,9 @@ package io.operatorlib.docs;
 import io.operatorlib.conversion.Conversion;
 import io.operatorlib.testing.contract.ConversionContract;
 import java.util.Set;
+import testsupport.LargeOnly;
 
+@LargeOnly
 // region contract
 class GreetingConversionTest implements ConversionContract {
     @Override

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import testsupport.Checkout;
+import testsupport.StaticCheck;
 
 /** Compares the page of annotations and labels with the keys of the library. */
+@StaticCheck
 class KeysPageTest {
     private static final String PAGE = "docs/operations/annotations-and-labels.md";
 

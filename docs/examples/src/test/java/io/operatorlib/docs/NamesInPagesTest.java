@@ -17,9 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import testsupport.StaticCheck;
 
 /** Everything that a page names in back ticks, and every option and path of its commands, exists in this repository. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@StaticCheck
 class NamesInPagesTest {
     private static final Pattern CODE = Pattern.compile("`([^`\\n]+)`");
     private static final Pattern COMMANDS = Pattern.compile("(?ms)^```(?:sh|console)?\\b[^\\n]*\\n(.*?)^```$");

@@ -31,11 +31,13 @@ import java.util.stream.BaseStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testsupport.StaticCheck;
 
 /**
  * The library and its simulation use time, threads, randomness and I/O only through their interfaces. Otherwise they
  * could not be simulated.
  */
+@StaticCheck
 class ForbiddenCallsTest {
     static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -15,8 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testsupport.StaticCheck;
 
 /** The allowed dependencies between the packages of the test tools. */
+@StaticCheck
 class TestingLayersTest {
     private static final String SIMULATION = "io.operatorlib.testing";
     private static final String SIMULATION_INTERNALS = "io.operatorlib.testing.internal..";

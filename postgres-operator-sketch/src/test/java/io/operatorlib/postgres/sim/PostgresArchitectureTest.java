@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import testsupport.LibraryInternals;
+import testsupport.StaticCheck;
 
+@StaticCheck
 class PostgresArchitectureTest {
     @Test
     void theTestThatUsersCopyNeedsOnlyPublicApi() {

@@ -16,8 +16,10 @@ import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.jobs.snapshot.content.KeyHash;
 import io.operatorlib.etcd.internal.jobs.snapshot.store.SnapshotStore;
 import org.junit.jupiter.api.Test;
+import testsupport.StaticCheck;
 
 /** The structure of the programs of Jobs: which packages may depend on which, and what they may use of the operator. */
+@StaticCheck
 final class JobsArchitectureTest {
     private static final String INTERNAL = "io.operatorlib.etcd.internal";
     private static final String JOBS = INTERNAL + ".jobs";

@@ -76,7 +76,8 @@
     <jedis.version>8.0.2</jedis.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <picocli.version>4.7.7</picocli.version>
-    <quarkus.version>4.0.2.1</quarkus.version>
+    <!-- that of its operator extension 7.7.3; the extension's 7.8.0 and the platform properties of Quarkus 4.0 do not resolve -->
+    <quarkus.version>3.33.2</quarkus.version>
     <re2j.version>1.9</re2j.version>
     <spring-boot.version>4.2.1</spring-boot.version>
 

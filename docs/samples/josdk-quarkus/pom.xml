@@ -9,17 +9,12 @@
   </parent>
   <artifactId>josdk-quarkus</artifactId>
 
-  <properties>
-    <!-- that of the operator extension 7.7.3; 7.8.0 has no deployment artifact -->
-    <quarkus.version>3.33.2</quarkus.version>
-  </properties>
-
   <dependencyManagement>
     <dependencies>
       <dependency>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-bom</artifactId>
-        <version>${quarkus.version}</version>
+        <version>@quarkus.version@</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -61,7 +56,7 @@
       <plugin>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-maven-plugin</artifactId>
-        <version>${quarkus.version}</version>
+        <version>@quarkus.version@</version>
         <executions>
           <execution>
             <id>build</id>

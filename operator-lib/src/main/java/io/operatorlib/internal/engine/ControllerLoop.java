@@ -388,9 +388,6 @@ final class ControllerLoop<S, T> {
         attempt.endTrace(result.end());
         fresh.end(key, classify(result.end()), took, scheduler.nanoTime());
         explanations.reconciled(key, new Explanations.Reconciled(scheduler.now(), took, because, result));
-        if (!(result.end() instanceof End.Failed)) {
-            log.reconciled(key, result, took);
-        }
         switch (result.end()) {
             case End.Failed(var failure, var requeueAfter) -> {
                 // after the back-off, or later if the server asked for that or only a change can help
@@ -404,6 +401,7 @@ final class ControllerLoop<S, T> {
             }
             case End.Stale _ -> {
                 // after the back-off: the cache may need a moment to catch up
+                log.reconciled(key, result, took);
                 metrics.ended(LoopMetrics.Result.REQUEUE, took);
                 reasons.note(key, "its last observation was out of date");
                 queue.retry(key);
@@ -411,18 +409,21 @@ final class ControllerLoop<S, T> {
             }
             case End.Delayed(var time) -> {
                 // later, unless something else changes before; the same reasons still hold
+                log.reconciled(key, result, took);
                 metrics.ended(LoopMetrics.Result.REQUEUE, took);
                 queue.addAfter(key, time);
                 because.forEach(reason -> reasons.note(key, reason));
             }
             case End.AwaitingWrites _ -> {
                 // on the event about the write; the same reasons still hold
+                log.reconciled(key, result, took);
                 metrics.ended(LoopMetrics.Result.REQUEUE, took);
                 queue.addAfter(key, FALLBACK);
                 because.forEach(reason -> reasons.note(key, reason));
             }
             case End.Done(var requeueAfter, var repeatAfter) -> {
                 // on the next event, or after the time that the plan asks for
+                log.reconciled(key, result, took);
                 metrics.ended(
                         requeueAfter.isPresent() ? LoopMetrics.Result.REQUEUE_AFTER : LoopMetrics.Result.SUCCESS, took);
                 if (state.outcomes.of(key) instanceof Outcome.Failed waiting) {
@@ -442,6 +443,7 @@ final class ControllerLoop<S, T> {
             }
             case End.Gone _ -> {
                 // the resource does not exist: only if it is created again
+                log.reconciled(key, result, took);
                 metrics.ended(LoopMetrics.Result.SUCCESS, took);
                 watchdog.forget(key);
                 state.observer.forgetSecretsIfGone(key);

@@ -53,7 +53,7 @@
     <cel.version>0.14.0</cel.version>
     <checker-qual.version>4.5.0</checker-qual.version>
     <errorprone.version>2.54.0</errorprone.version>
-    <!-- JOSDK does not run on fabric8 8, with which operator-lib-fabric8 is tested too; 7.9.1 has no CRD generator -->
+    <!-- JOSDK is built with fabric8 7; with 8, operator-lib-fabric8 is tested too. 7.9.1 has no CRD generator -->
     <fabric8.version>7.9.0</fabric8.version>
     <google-api-client.version>2.9.4</google-api-client.version>
     <google-auth.version>1.61.0</google-auth.version>
@@ -65,7 +65,7 @@
     <jimfs.version>1.3.2</jimfs.version>
     <josdk.version>5.5.0</josdk.version>
     <kotlin.version>2.5.0</kotlin.version>
-    <!-- that of OkHttp's kotlin-stdlib: a newer one would not run on the kotlin-stdlib that a user's framework selects -->
+    <!-- that of OkHttp's kotlin-stdlib: a user's framework selects that library, and may select an older one than the latest -->
     <kotlin-metadata.version>2.1.21</kotlin-metadata.version>
     <luaj.version>3.0.1</luaj.version>
     <micrometer.version>1.18.1</micrometer.version>

@@ -418,6 +418,8 @@ final class EtcdArchitectureTest {
                                 "java.nio",
                                 "java.nio.charset",
                                 "java.security",
+                                "java.security.spec",
+                                "javax.crypto",
                                 "org.jspecify..",
                                 "org.immutables.value", // annotations only
                                 "com.google.gson..",

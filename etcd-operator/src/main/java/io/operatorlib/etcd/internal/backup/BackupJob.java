@@ -36,7 +36,8 @@ record BackupJob(
         boolean terminating,
         boolean complete,
         @Nullable String failure,
-        @Nullable V1PodTemplateSpec template) {
+        @Nullable V1PodTemplateSpec template,
+        Encryption encryption) {
 
     /** On a Job that was ended after its snapshot: the termination message of its pod. */
     static final String RESULT = EtcdCluster.GROUP + "/result";
@@ -67,7 +68,11 @@ record BackupJob(
                                 || status.getCompletionTime() != null
                                 || Objects.requireNonNullElse(status.getActive(), 0) > 0
                         ? null
-                        : job.getSpec().getTemplate());
+                        : job.getSpec().getTemplate(),
+                Optional.ofNullable(job.getSpec())
+                        .map(spec -> spec.getTemplate().getSpec())
+                        .map(Encryption::of)
+                        .orElse(Encryption.NONE));
     }
 
     private static Optional<V1JobCondition> condition(V1JobStatus status, String type) {

@@ -185,11 +185,16 @@ public final class BackupResources {
                                 .spec(jobSpec(retention()))));
     }
 
-    /** The arguments of the program in the Jobs of a CronJob. */
-    static List<String> readArguments(V1CronJob cronJob) {
+    /** The pod of the Jobs of a CronJob. */
+    static Optional<V1PodSpec> readPod(V1CronJob cronJob) {
         return Optional.ofNullable(cronJob.getSpec())
                 .map(spec -> spec.getJobTemplate().getSpec())
-                .map(job -> job.getTemplate().getSpec())
+                .map(job -> job.getTemplate().getSpec());
+    }
+
+    /** The arguments of the program in the Jobs of a CronJob. */
+    static List<String> readArguments(V1CronJob cronJob) {
+        return readPod(cronJob)
                 .flatMap(pod -> Pods.container(new V1Pod().spec(pod), CONTAINER))
                 .map(V1Container::getArgs)
                 .orElse(List.of());

@@ -132,6 +132,23 @@ public record BackupSpec(
         return new SnapshotAccess(store, volume, encryption);
     }
 
+    /** The same spec with other values of the two fields that have its encryption. */
+    BackupSpec with(@Nullable StoreSpec otherStore, @Nullable SnapshotEncryption otherEncryption) {
+        return new BackupSpec(
+                cluster,
+                endpoints,
+                clientTlsSecret,
+                otherStore,
+                schedule,
+                timeoutSeconds,
+                volume,
+                serviceAccountName,
+                userSecret,
+                pod,
+                otherEncryption,
+                compression);
+    }
+
     /** The settings of the pod; none if the spec has none. */
     public SnapshotPod ownPod() {
         return pod == null ? SnapshotPod.NONE : pod;

@@ -5,6 +5,7 @@ import io.operatorlib.Condition;
 import io.operatorlib.Observed;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
+import io.operatorlib.etcd.internal.cluster.spec.SnapshotEncryption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -13,7 +14,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Reports which keys the stored files need. Only the programs read the keys and the store, so they tell. */
+/**
+ * Reports which keys the stored files need, and whether the Secret has them. Only the programs read the store, so they name the needed
+ * keys. The next Job may be days away, so the operator compares these with the Secret itself.
+ */
 public final class KeyReport {
     private static final String CONDITION = "KeysAvailable";
     private static final String MISSING = "KeyMissing";
@@ -23,23 +27,19 @@ public final class KeyReport {
 
     private KeyReport() {}
 
-    static Set<String> nameSecret(Observed<BackupSpec, BackupStatus> seen) {
-        var keys = seen.spec().encryption();
-        return keys == null || keys.problem("").isPresent() ? Set.of() : Set.of(keys.secret());
+    static Set<String> nameSecret(Observed<BackupSpec, BackupStatus> stated) {
+        return findSecret(KeptEncryption.apply(stated).spec()).map(Set::of).orElse(Set.of());
     }
 
-    /** Reports a Secret that does not exist. The next Job would tell that too, but it may be days away. */
-    public static Plan<BackupStatus> checkSecret(Observed<BackupSpec, BackupStatus> seen) {
-        var plan = Plan.<BackupStatus>withoutStatus();
-        return nameSecret(seen).stream()
-                .findFirst()
-                .filter(_ -> seen.lookedUp(V1Secret.class).isEmpty())
-                .map(name -> "there is no Secret " + name
-                        + " in this namespace: create it, or correct spec.encryption.secret")
-                .map(message -> plan.condition(Condition.of(CONDITION, false, MISSING, message))
-                        .warningEvent(MISSING, message)
-                        .requeueAfter(AGAIN))
-                .orElse(plan);
+    private static Optional<String> findSecret(BackupSpec spec) {
+        return Optional.ofNullable(spec.encryption())
+                .filter(keys -> keys.problem("").isEmpty())
+                .map(SnapshotEncryption::secret);
+    }
+
+    /** The keys that the Secret of the backup has now. */
+    static PublicKeys readKeys(Observed<BackupSpec, BackupStatus> seen) {
+        return PublicKeys.of(seen.lookedUp(V1Secret.class).stream().findFirst().orElseGet(V1Secret::new));
     }
 
     /** The keys in the result of a snapshot; null if nothing is encrypted. */
@@ -65,9 +65,22 @@ public final class KeyReport {
                         new BackupStatus.Keys(known.keys(), List.copyOf(allNeeded), List.copyOf(allMissing)))));
     }
 
-    /** Adds the condition for the keys in the status of a plan. A program that has found no key at all stores nothing. */
-    public static Plan<BackupStatus> addCondition(Plan<BackupStatus> plan) {
-        var keys = Optional.ofNullable(plan.status()).map(BackupStatus::encryption);
+    /** Compares the keys in the status of a plan with the Secret, and adds the condition. A backup without a Secret has none. */
+    public static Plan<BackupStatus> addCondition(Observed<BackupSpec, BackupStatus> seen, Plan<BackupStatus> before) {
+        var secret = findSecret(seen.spec());
+        var status = before.status();
+        if (secret.isEmpty() || status == null) {
+            return before;
+        }
+        var keys = Optional.ofNullable(status.encryption()).map(reported -> compare(reported, readKeys(seen)));
+        var plan = before.and(Plan.of(keys.map(status::withKeys).orElse(status)).requeueAfter(AGAIN));
+        if (seen.lookedUp(V1Secret.class).isEmpty()) {
+            return reportMissing(
+                    plan,
+                    "there is no Secret " + secret.get()
+                            + " in this namespace: create it, or correct spec.encryption.secret");
+        }
+        // a program that has found no key at all stores nothing
         var failure = plan.conditions().stream()
                 .filter(any -> any.reason().equals(MISSING))
                 .findFirst();
@@ -78,12 +91,27 @@ public final class KeyReport {
         if (keys.isEmpty()) {
             return plan;
         }
-        if (keys.get().missingKeys().isEmpty()) {
-            return plan.condition(Condition.of(
-                    CONDITION, true, "KeysPresent", "at the last check, the Secret had the keys for all kept files"));
+        var missing = keys.get().missingKeys();
+        return missing.isEmpty()
+                ? plan.condition(
+                        Condition.of(CONDITION, true, "KeysPresent", "the Secret has the keys for all kept files"))
+                : reportMissing(
+                        plan,
+                        "kept files cannot be decrypted: put the keys for " + String.join(", ", missing)
+                                + " into the Secret " + secret.get());
+    }
+
+    /** The newest snapshot needs none of its keys in particular, but one of them. */
+    private static BackupStatus.Keys compare(BackupStatus.Keys reported, PublicKeys present) {
+        var missing = new TreeSet<>(reported.neededKeys());
+        if (reported.keys().stream().noneMatch(present::contains)) {
+            missing.addAll(reported.keys());
         }
-        String message = "kept files cannot be decrypted: put the keys for "
-                + String.join(", ", keys.get().missingKeys()) + " into the Secret of spec.encryption.secret";
+        missing.removeIf(present::contains);
+        return new BackupStatus.Keys(reported.keys(), reported.neededKeys(), List.copyOf(missing));
+    }
+
+    private static Plan<BackupStatus> reportMissing(Plan<BackupStatus> plan, String message) {
         return plan.condition(Condition.of(CONDITION, false, MISSING, message)).warningEvent(MISSING, message);
     }
 }

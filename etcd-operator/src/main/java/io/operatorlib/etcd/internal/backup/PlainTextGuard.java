@@ -25,7 +25,7 @@ final class PlainTextGuard {
                 .putDataItem("purpose", "Stops operators that cannot encrypt from changing this encrypted backup.");
     }
 
-    /** Deletes that ConfigMap once the user has removed the encryption; empty if there is none to delete. */
+    /** Deletes that ConfigMap once the encryption has ended; empty if there is none to delete. */
     static Optional<Plan<BackupStatus>> lift(Observed<BackupSpec, BackupStatus> seen) {
         return seen.owned(V1ConfigMap.class, BackupNames.common(seen.meta()))
                 .filter(map -> seen.spec().encryption() == null && Boolean.TRUE.equals(map.getImmutable()))

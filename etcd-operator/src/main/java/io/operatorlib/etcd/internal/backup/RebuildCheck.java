@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Warns of a scheduled backup that a rebuild of its cluster would not read, because {@code restoreFrom} names another location or
  * another state. The rebuild itself cannot notice that: it finds old data, and starts from it.
  *
- * <p><b>Limits.</b> Endpoints are not compared, because two URLs can lead to one store.
+ * <p><b>Limits.</b> Two host names of one server count as two locations.
  */
 final class RebuildCheck {
     private static final String CONDITION = "UsedForRebuild";
@@ -68,6 +68,17 @@ final class RebuildCheck {
             String folder = Objects.toString(volume.path(), "").replaceFirst("/+$", "");
             return "/" + folder + " on the volume " + volume.claimName();
         }
-        return store == null || store.type() == null ? "" : store.plainPath() + " in " + store.type();
+        if (store == null || store.type() == null) {
+            return "";
+        }
+        String bucket = store.plainPath() + " in " + store.type();
+        String server = new SnapshotAccess(store, null, null).server();
+        if (!server.isEmpty()) {
+            return bucket + " at " + server;
+        }
+        // the name of a container is unique only in its storage account
+        return store.type() == StoreSpec.Type.ABS && store.secret() != null
+                ? bucket + " at the account in the Secret " + store.secret()
+                : bucket;
     }
 }

@@ -16,6 +16,7 @@ import io.operatorlib.etcd.internal.cluster.spec.SnapshotVolume;
 import io.operatorlib.etcd.internal.cluster.spec.StoreSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -33,6 +34,7 @@ public record SnapshotAccess(
         @Nullable SnapshotVolume volume,
         @Nullable SnapshotEncryption encryption) {
     static final String KEYS_OPTION = "--keys";
+    static final String AGE_KEYS = "encryption-keys";
 
     private static final String VOLUME = "snapshots";
     private static final String MOUNT = "/snapshots";
@@ -42,7 +44,6 @@ public record SnapshotAccess(
     private static final String CA = "store-ca";
     private static final String CA_MOUNT = "/etc/store-ca";
     private static final String CA_FILE = "ca.crt";
-    private static final String AGE_KEYS = "encryption-keys";
     private static final String AGE_KEYS_MOUNT = "/etc/encryption-keys";
     private static final String USER = "etcd-user-secret";
     private static final String USER_MOUNT = "/etc/etcd-user-secret";
@@ -69,6 +70,9 @@ public record SnapshotAccess(
 
     /** The endpoint of Google Cloud Storage for S3 requests. */
     private static final String GOOGLE = "https://storage.googleapis.com";
+
+    private static final Pattern GLOBAL_HOST =
+            Pattern.compile("s3[-.a-z0-9]*[.]amazonaws[.]com|storage[.]googleapis[.]com");
 
     /** The region that the CoreOS operator took by default. */
     private static final String OSS_DEFAULT = "http://oss-cn-hangzhou.aliyuncs.com";
@@ -222,6 +226,26 @@ public record SnapshotAccess(
                 : store.endpoint();
     }
 
+    /** The server of the store, as {@link #identifyServer} names it. */
+    String server() {
+        return store == null ? "" : identifyServer(endpoint(store));
+    }
+
+    /**
+     * An endpoint without the parts in which two URLs of one server usually differ. It is empty for Amazon and Google, where the name of
+     * a bucket is enough, and for a store without an endpoint.
+     */
+    static String identifyServer(@Nullable String endpoint) {
+        String server = given(endpoint)
+                .orElse("")
+                .toLowerCase(Locale.ROOT)
+                .replaceFirst("^([a-z]+://)?([^/]*@)?", "")
+                .replaceFirst("/*([?].*)?$", "")
+                .replaceFirst("^([^/]*):(80|443)(?=/|$)", "$1")
+                .replaceFirst("[.]svc[.]cluster[.]local(?=[:/]|$)", ".svc");
+        return GLOBAL_HOST.matcher(server).matches() ? "" : server;
+    }
+
     /** Optional, so that the program can tell what is missing. */
     private Optional<V1Volume> caVolume() {
         var ca = store == null ? null : store.ca();
@@ -343,5 +367,9 @@ public record SnapshotAccess(
     /** Keeps the kubelet from replacing {@code $(NAME)} with the value of a variable, which may be a password. */
     static String escape(String text) {
         return text.replace("$", "$$");
+    }
+
+    static String unescape(String argument) {
+        return argument.replace("$$", "$");
     }
 }

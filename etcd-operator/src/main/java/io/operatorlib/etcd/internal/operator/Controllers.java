@@ -21,8 +21,10 @@ import io.operatorlib.etcd.internal.backup.BackupReconciler;
 import io.operatorlib.etcd.internal.backup.BackupSpec;
 import io.operatorlib.etcd.internal.backup.BackupStatus;
 import io.operatorlib.etcd.internal.backup.Backups;
+import io.operatorlib.etcd.internal.backup.KeptEncryption;
 import io.operatorlib.etcd.internal.backup.KeyReport;
 import io.operatorlib.etcd.internal.backup.SnapshotRequest;
+import io.operatorlib.etcd.internal.backup.StoppedBackups;
 import io.operatorlib.etcd.internal.backup.shared.OperatorImage;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.earlier.RollbackGuard;
@@ -203,11 +205,16 @@ public final class Controllers {
                 .reconcile(seen -> planBackup(seen, image));
     }
 
-    /** Plans an EtcdBackup: its snapshots first, then its uploader, the report on its keys, and the adoption of earlier children. */
-    private static Plan<BackupStatus> planBackup(Observed<BackupSpec, BackupStatus> seen, OperatorImage image) {
-        var plan = BackupReconciler.plan(seen, image).and(KeyReport.checkSecret(seen));
-        plan = ContinuousBackup.addUploader(seen, plan, image);
-        plan = KeyReport.addCondition(plan);
+    /**
+     * Plans an EtcdBackup, with its {@link KeptEncryption}: its snapshots first, then its uploader, the reports on its keys and on omitted
+     * fields, and the adoption of earlier children.
+     */
+    private static Plan<BackupStatus> planBackup(Observed<BackupSpec, BackupStatus> stated, OperatorImage image) {
+        var seen = KeptEncryption.apply(stated);
+        var plan = ContinuousBackup.addUploader(seen, BackupReconciler.plan(seen, image), image);
+        plan = KeyReport.addCondition(seen, plan);
+        plan = StoppedBackups.addNoteAndCondition(seen, plan);
+        plan = KeptEncryption.addRecordAndCondition(stated, plan);
         return ReturnedBackups.addAdoptions(seen, plan);
     }
 

@@ -6,12 +6,15 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import io.operatorlib.Condition;
+import io.operatorlib.CustomObject;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.PartialPodTemplate;
 import io.operatorlib.Resource;
 import io.operatorlib.etcd.internal.backup.BackupResources;
 import io.operatorlib.etcd.internal.backup.BackupSpec;
+import io.operatorlib.etcd.internal.backup.BackupStatus;
+import io.operatorlib.etcd.internal.backup.KeptEncryption;
 import io.operatorlib.etcd.internal.backup.SnapshotSource;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
@@ -48,7 +51,7 @@ final class NamedBackup {
         return backup.namespace().equals(restore.meta().namespace())
                 && (backup.name().equals(own.backup())
                         || (needsUndoKeys(own)
-                                && spec.encryption() != null
+                                && KeptEncryption.complete(spec, backup).encryption() != null
                                 && SnapshotSource.name(spec, backup).equals(own.cluster())));
     }
 
@@ -61,7 +64,7 @@ final class NamedBackup {
         return !needsUndoKeys(seen.spec())
                 ? Optional.empty()
                 : seen.watched(BackupSpec.KIND).stream()
-                        .flatMap(backup -> Stream.ofNullable(backup.spec().encryption()))
+                        .flatMap(backup -> Stream.ofNullable(readSpec(backup).encryption()))
                         .filter(keys -> keys.problem("").isEmpty())
                         .min(Comparator.comparing(SnapshotEncryption::secret));
     }
@@ -76,7 +79,7 @@ final class NamedBackup {
                                 own.backup(), backup.getMetadata().getName()))
                         .findFirst()
                         .map(backup -> new RestoreSource(
-                                backup.spec().store(),
+                                readSpec(backup).store(),
                                 backup.spec().volume(),
                                 own.snapshotOf() == null
                                         ? SnapshotSource.name(backup.spec(), Ownership.meta(backup.getMetadata()))
@@ -89,8 +92,12 @@ final class NamedBackup {
                                 null,
                                 own.pod() == null ? adapt(backup.spec().ownPod()) : own.pod(),
                                 null,
-                                own.encryption() == null ? backup.spec().encryption() : own.encryption(),
+                                own.encryption() == null ? readSpec(backup).encryption() : own.encryption(),
                                 own.to()));
+    }
+
+    private static BackupSpec readSpec(CustomObject<BackupSpec, BackupStatus> backup) {
+        return KeptEncryption.complete(backup.spec(), Ownership.meta(backup.getMetadata()));
     }
 
     /** Why the EtcdBackup cannot be used; empty if it can, or if the spec names none. */

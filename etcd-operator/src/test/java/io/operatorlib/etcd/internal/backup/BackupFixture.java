@@ -16,6 +16,7 @@ import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1OwnerReference;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodStatus;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.operatorlib.Condition;
 import io.operatorlib.Meta;
@@ -51,6 +52,10 @@ final class BackupFixture {
     final List<ClusterCopy> clusters = new ArrayList<>();
     final List<MemberEncryption> members = new ArrayList<>();
     final List<V1CronJob> cronJobs = new ArrayList<>();
+
+    @Nullable
+    V1Secret secret;
+
     Duration age = Duration.ofSeconds(20);
     String image = IMAGE;
     Outcome lastOutcome = new Outcome.None();
@@ -93,7 +98,8 @@ final class BackupFixture {
     Observed<BackupSpec, BackupStatus> seen() {
         var meta = new Meta(
                 "ns", "nightly", "uid-1", "1", generation, Map.of(), Map.of(), List.of(), List.of(), MADE, null);
-        return Observed.of(BackupSpec.KIND, new Resource<>(meta, new Gson().fromJson(spec, BackupSpec.class), status))
+        var seen = Observed.of(
+                        BackupSpec.KIND, new Resource<>(meta, new Gson().fromJson(spec, BackupSpec.class), status))
                 .owned(V1CronJob.class, cronJobs)
                 .owned(V1ServiceAccount.class, List.of())
                 .owned(V1ConfigMap.class, List.of())
@@ -104,8 +110,8 @@ final class BackupFixture {
                 .watched(ClusterCopy.class, clusters)
                 .lastOutcome(lastOutcome)
                 .now(MADE.plus(age))
-                .nonce(42)
-                .build();
+                .nonce(42);
+        return (secret == null ? seen : seen.lookedUp(secret)).build();
     }
 
     Plan<BackupStatus> plan() {

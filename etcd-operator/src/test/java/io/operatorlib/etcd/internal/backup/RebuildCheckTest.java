@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubernetes.client.openapi.models.V1CronJob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class RebuildCheckTest {
@@ -44,6 +45,27 @@ final class RebuildCheckTest {
             })
     void aSourceThatGivesTheLatestStateCausesNoWarning(String restoreFrom) {
         assertThat(scheduleBeside(restoreFrom).condition("UsedForRebuild")).isEqualTo("none");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            S3  | endpoint: 'https://new.example.com'      | endpoint: 'https://old.example.com'               | true
+            S3  | endpoint: 'https://s3.example.com:9001'  | endpoint: 'https://s3.example.com:9000'           | true
+            S3  | endpoint: 'https://s3.example.com'       | region: 'us-east-1'                               | true
+            OSS | endpoint: 'oss-eu-west-1.aliyuncs.com'   | secret: same                                      | true
+            ABS | endpoint: 'https://example.com/new'      | endpoint: 'https://example.com/old'               | true
+            ABS | secret: new                              | secret: old                                       | true
+            S3  | endpoint: 'https://s3.example.com'       | endpoint: 'http://S3.example.com:80/'             | false
+            S3  | endpoint: 'http://s3.ns.svc:9000'        | endpoint: 'http://s3.ns.svc.cluster.local:9000'   | false
+            S3  | secret: writer                           | endpoint: 'https://s3.eu-central-1.amazonaws.com' | false
+            OSS | endpoint: 'oss-cn-hangzhou.aliyuncs.com' | secret: same                                      | false
+            """)
+    void theSamePathOnAnotherServerWarns(String type, String written, String read, boolean warns) {
+        String store = "store: {type: " + type + ", path: 'backups/etcd', %s}";
+        var backup = scheduleBeside("optional: true, " + store.formatted(read))
+                .edited("{cluster: db, schedule: {cron: '0 0 * * *'}, " + store.formatted(written) + "}");
+
+        assertThat(backup.condition("UsedForRebuild")).startsWith(warns ? "False RestoreFromDiffers" : "none");
     }
 
     @Test

@@ -72,6 +72,11 @@ public record StoreSpec(
                         .replaceFirst("/+$", "");
     }
 
+    public StoreSpec withServerSideEncryption(@Nullable String mode, @Nullable String key) {
+        return new StoreSpec(
+                type, path, secret, endpoint, forcePathStyle, region, workloadIdentity, ca, proxy, noProxy, mode, key);
+    }
+
     /** The types of object stores that the CoreOS operator supported. */
     public enum Type {
         S3,

@@ -7,6 +7,21 @@ import java.util.stream.Stream;
 public final class RestoreFields {
     private RestoreFields() {}
 
+    /** Stores a snapshot, and returns the fields of a restore of it. The cluster needs {@link TestCluster#withJobs()}. */
+    public static String ofNewSnapshot(TestCluster cluster) {
+        String store = "\"store\": {\"type\": \"S3\", \"path\": \"backups/etcd\"}";
+        String backups = TestCluster.CLUSTERS.replace("etcdclusters", "etcdbackups");
+        cluster.kubernetes().create(backups, """
+                {"apiVersion": "etcd.database.coreos.com/v1", "kind": "EtcdBackup", "metadata": {"name": "once"},
+                 "spec": {"cluster": "db", %s}}""".formatted(store));
+        cluster.eventually(
+                TestCluster.CONVERGED,
+                "there is a snapshot",
+                () -> !cluster.runtime().snapshots().stored().isEmpty());
+        cluster.kubernetes().delete(backups + "/once");
+        return store;
+    }
+
     /**
      * Adds the ID of the newest etcd cluster, and the name of the first snapshot if the source is a backup without a state.
      *

@@ -6,6 +6,7 @@ import io.operatorlib.testing.InstallManifestRbac;
 import io.operatorlib.testing.SimCluster;
 import io.operatorlib.testing.chaos.ChaosScenario;
 import io.operatorlib.testing.chaos.Fault;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -90,6 +91,27 @@ final class RestoreScenario {
                 "recovery",
                 "\"member\": \"" + survivor.flags.name() + "\"",
                 survivor.applied().keys().keySet());
+        var _ = cluster.sim().scheduler().fork("user", () -> editIfRefused(cluster));
+    }
+
+    /** An operator that has not seen the loss yet refuses the recovery. The user then edits it, as the message says. */
+    private static void editIfRefused(TestCluster cluster) {
+        String path = RESTORES + "/recovery";
+        try {
+            while (cluster.kubernetes()
+                    .get(path)
+                    .filter(restore -> !SimCluster.holds(restore, "Ready"))
+                    .isPresent()) {
+                if (cluster.kubernetes().get(path).toString().contains("ClusterHasQuorum")
+                        && cluster.state().condition("Ready").contains("QuorumLost")) {
+                    cluster.kubernetes().patch(path, "{\"spec\": {\"keepPresentData\": true}}");
+                    return;
+                }
+                cluster.sim().scheduler().sleep(Duration.ofSeconds(5));
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static void declare(TestCluster cluster, String name, String source, Set<String> keys) {

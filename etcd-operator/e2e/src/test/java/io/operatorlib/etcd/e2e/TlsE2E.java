@@ -179,8 +179,7 @@ class TlsE2E {
                 admin,
                 "EtcdRestore",
                 "once",
-                "cluster: db, clusterId: '" + admin.clusterId("db") + "', member: "
-                        + admin.members("db").get(0).name());
+                "cluster: db, clusterId: '" + admin.clusterId("db") + "', backup: once, to: {latest: true}");
         Await.until("it serves", this::isAtRest, () -> admin.cluster("db"));
         admin.delete("db");
     }

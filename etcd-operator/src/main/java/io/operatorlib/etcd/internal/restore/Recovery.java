@@ -2,24 +2,29 @@ package io.operatorlib.etcd.internal.restore;
 
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.Etcd;
+import io.operatorlib.etcd.internal.cluster.client.Alarms;
 import io.operatorlib.etcd.internal.cluster.membership.Quorum;
 import io.operatorlib.etcd.internal.cluster.membership.Survivors;
 import io.operatorlib.etcd.internal.cluster.pods.ProgramResult;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
+import io.operatorlib.etcd.internal.cluster.spec.CorruptionCheck;
 import io.operatorlib.etcd.internal.restore.seed.RestoreAttempt;
 import io.operatorlib.etcd.internal.restore.seed.UnchangedMembers;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 /**
- * Keeps a <em>recovery</em>, which is a restore with {@code member} or {@code bestVolume}, from replacing a cluster that has accepted writes after the
- * copy was taken. A quorum is <em>ending</em> if it depends on members whose pods and claims are being deleted.
+ * Keeps a <em>recovery</em> from replacing a cluster that has acknowledged writes which the copy lacks. A recovery is a restore of the cluster's own
+ * data: with {@code bestVolume}, or from a <em>named member</em>, which is in {@code member} or has the claim in {@code volume}. A quorum is
+ * <em>ending</em> if it depends on members whose pods and claims are being deleted.
  *
  * <ol>
- *   <li>A recovery with {@code member} that first begins beside a quorum goes on in any case. The user has named the member to trust, as after a corruption.
+ *   <li>A recovery from a named member that begins beside the quorum of a corrupt cluster goes on in any case, because the user trusts only that member.
  *   <li>Any other recovery waits for a quorum that is ending, and discards a copy that it has.
  *   <li>Any other quorum ends it.
- *   <li>A quorum can come and go between two polls. So the copy is also discarded if a member has a revision that is later than the copy's, and than that of
- *       each member at the beginning.
+ *   <li>A quorum can come and go between two polls. So the copy is also discarded if a member has committed a later entry than any had at the
+ *       beginning. A change of users, roles or leases shows only there. The same holds for a revision that is later than the copy's, and than
+ *       that of each member at the beginning.
  * </ol>
  *
  * <p><b>Limits.</b> The last comparison precedes the write that replaces the cluster. A write that the old members accept after it is only on their volumes.
@@ -30,35 +35,48 @@ record Recovery(RestoreTarget target, RestoreRequest request) {
 
     /** What happens instead of the beginning; empty if the restore may begin. */
     Optional<Plan<ClusterStatus>> findObstacle() {
-        if (!(isGuarded() || namesMemberForTheFirstTime()) || !hasQuorum()) {
+        if (!(isGuarded() || namesMember()) || !hasQuorum()) {
             return Optional.empty();
         }
         if (isQuorumEnding()) {
             return Optional.of(
                     request.hold("the recovery begins when the members that are being deleted have stopped"));
         }
-        if (!namesMemberForTheFirstTime()) {
+        if (isGuarded()) {
             return Optional.of(request.refuse(Plan.withoutStatus(), NEEDLESS));
         }
-        // pods stay ready for some seconds after their quorum has gone
-        return target.serving().isEmpty()
-                ? Optional.of(
-                        request.hold("most pods are ready, but the operator has not seen whether they have a quorum"))
-                : Optional.empty();
+        if (target.serving().isEmpty()) { // pods stay ready for some seconds after their quorum has gone
+            return Optional.of(
+                    request.hold("most pods are ready, but the operator has not seen whether they have a quorum"));
+        }
+        return isCorrupt() ? Optional.empty() : Optional.of(request.refuse(Plan.withoutStatus(), describeIntact()));
+    }
+
+    private ProgramResult.Failed describeIntact() {
+        return new ProgramResult.Failed(
+                NEEDLESS.reason(),
+                "the cluster has a quorum, and no member is known to be corrupt, so a recovery would only lose writes. "
+                        + (CorruptionCheck.of(target.view().spec()).isEnabled()
+                                ? "To get rid of one member, set spec.maintenance.requests.replaceMember of the EtcdCluster"
+                                : "If the members' data differs, set spec.maintenance.corruptionCheck.enabled of the EtcdCluster"
+                                        + " to true, and wait until its condition DataConsistent is false"));
     }
 
     /** The step that precedes the beginning. */
     Plan<ClusterStatus> recordStart() {
-        if (namesMemberForTheFirstTime()) {
-            return hasQuorum() ? request.recordQuorumAtStart() : recordRevision();
+        if (!(isGuarded() || namesMember())) {
+            return Plan.withoutStatus();
         }
-        return isGuarded() ? recordRevision() : Plan.withoutStatus();
+        return hasQuorum() ? request.recordQuorumAtStart() : recordProgress();
     }
 
-    /** The step that precedes the discarding of a copy. The next copy is then not outdated by the same revision, even if its member lacks that. */
-    Plan<ClusterStatus> recordRevision() {
-        return request.recordRevisionAtStart(
-                Math.max(findLatestRevision(), request.revisionAtStart().orElse(0L)));
+    /** The step that precedes the discarding of a copy. The next copy is then not outdated by the same write, even if its member lacks that. */
+    Plan<ClusterStatus> recordProgress() {
+        return request.recordProgressAtStart(
+                Math.max(
+                        findLatest(Etcd.Survivor::revision),
+                        request.revisionAtStart().orElse(0L)),
+                Math.max(findLatest(Etcd.Survivor::index), request.indexAtStart()));
     }
 
     /** Why a restore that has begun must end; empty if it need not. */
@@ -71,10 +89,12 @@ record Recovery(RestoreTarget target, RestoreRequest request) {
         if (!isGuarded()) {
             return false;
         }
-        return hasQuorum()
-                ? isQuorumEnding()
-                : attempt.flatMap(this::findLimit)
-                        .filter(limit -> findLatestRevision() > limit)
+        if (hasQuorum()) {
+            return isQuorumEnding();
+        }
+        return findLatest(Etcd.Survivor::index) > request.indexAtStart()
+                || attempt.flatMap(this::findLimit)
+                        .filter(limit -> findLatest(Etcd.Survivor::revision) > limit)
                         .isPresent();
     }
 
@@ -83,7 +103,8 @@ record Recovery(RestoreTarget target, RestoreRequest request) {
         var plan = Plan.<ClusterStatus>withoutStatus();
         return findLimit(attempt)
                 .filter(_ -> isGuarded())
-                .map(limit -> plan.run(new UnchangedMembers(target.record().clusterId(), limit)))
+                .map(limit ->
+                        plan.run(new UnchangedMembers(target.record().clusterId(), limit, request.indexAtStart())))
                 .orElse(plan);
     }
 
@@ -94,9 +115,9 @@ record Recovery(RestoreTarget target, RestoreRequest request) {
                 .map(copied -> Math.max(copied, request.revisionAtStart().orElse(0L)));
     }
 
-    private long findLatestRevision() {
+    private long findLatest(ToLongFunction<Etcd.Survivor> counter) {
         return target.view().seen().externalState(Survivors.class).known().orElse(Survivors.NONE).members().stream()
-                .mapToLong(Etcd.Survivor::revision)
+                .mapToLong(counter)
                 .max()
                 .orElse(0);
     }
@@ -105,8 +126,21 @@ record Recovery(RestoreTarget target, RestoreRequest request) {
         return request.spec().isFromBestVolume() || request.revisionAtStart().isPresent();
     }
 
-    private boolean namesMemberForTheFirstTime() {
-        return request.spec().member() != null && !isGuarded() && !request.hadQuorumAtStart();
+    private boolean namesMember() {
+        var volume = request.spec().volume();
+        return request.spec().member() != null
+                || (volume != null
+                        && target.inventory().claims().keySet().stream()
+                                .anyMatch(claim -> claim.equals(volume.claimName())));
+    }
+
+    /** A corrupt member that has been removed does not count, because the others agree. */
+    private boolean isCorrupt() {
+        var view = target.view();
+        return !view.corrupt().among(target.record().formed()).isEmpty()
+                || view.findMembership().stream()
+                        .flatMap(membership -> membership.voters().stream())
+                        .anyMatch(voter -> Alarms.of(voter).contains(Alarms.Type.CORRUPT));
     }
 
     private boolean hasQuorum() {

@@ -53,8 +53,9 @@ public final class RestoreReconciler {
         if (done.isPresent()) {
             var undo = request.flatMap(RestoreRequest::undo);
             return request.flatMap(RestoreRequest::successor)
-                    .map(next -> Plan.of(status(done.get(), undo))
-                            .condition(not(
+                    .map(next -> reportFailure(
+                            status(done.get(), undo),
+                            not(
                                     "Superseded",
                                     "this restore has replaced the data, and gave way to the EtcdRestore " + next
                                             + " before all members had joined")))
@@ -132,7 +133,7 @@ public final class RestoreReconciler {
                     ? plan.requeueAfter(Duration.between(seen.now(), end))
                     : plan.delete(asked.named()).create(RestoreRequest.configMap(seen, clusterUid, asked.declaredAt()));
         }
-        return isRepeated() || seen.spec().problem().isPresent()
+        return isRefusedAsWritten()
                 ? plan
                 : reportEnd(
                         EXPIRED,
@@ -221,8 +222,16 @@ public final class RestoreReconciler {
         return resolved ? Optional.empty() : NamedBackup.findObstacle(seen);
     }
 
-    private static Plan<RestoreStatus> reportPending(Optional<Condition> obstacle, String otherwise) {
-        return Plan.of(RestoreStatus.NONE).condition(obstacle.orElseGet(() -> not("Pending", otherwise)));
+    /** Tells whether the restore cannot begin with this name and spec, however long it waits. */
+    private boolean isRefusedAsWritten() {
+        return isRepeated() || seen.spec().problem().isPresent();
+    }
+
+    private Plan<RestoreStatus> reportPending(Optional<Condition> obstacle, String otherwise) {
+        var ready = obstacle.orElseGet(() -> not("Pending", otherwise));
+        return isRefusedAsWritten()
+                ? reportFailure(RestoreStatus.NONE, ready)
+                : Plan.of(RestoreStatus.NONE).condition(ready);
     }
 
     /** Why the restore of a cluster does not begin. */
@@ -261,13 +270,16 @@ public final class RestoreReconciler {
     /** @param restored the source, if the data was replaced before that cluster was deleted */
     private Plan<RestoreStatus> reportEarlierCluster(String cluster, Optional<String> restored) {
         if (restored.isEmpty()) {
-            return reportWait(
-                    "ClusterReplaced",
-                    "this restore was for an earlier EtcdCluster " + cluster
-                            + ": to restore the present one, create another EtcdRestore");
+            return reportFailure(
+                    RestoreStatus.NONE,
+                    not(
+                            "ClusterReplaced",
+                            "this restore was for an earlier EtcdCluster " + cluster
+                                    + ": to restore the present one, create another EtcdRestore"));
         }
-        return Plan.of(status(restored.get(), seen.status().map(RestoreStatus::undo)))
-                .condition(not(
+        return reportFailure(
+                status(restored.get(), seen.status().map(RestoreStatus::undo)),
+                not(
                         "ClusterReplaced",
                         "this restore had replaced the data of an earlier EtcdCluster " + cluster
                                 + " when that was deleted. If the present one has taken its volumes back, it has the restored data, and an"
@@ -322,6 +334,12 @@ public final class RestoreReconciler {
     }
 
     /** A program can tell by the condition {@code Failed} that waiting is of no use. */
+    private static Plan<RestoreStatus> reportFailure(RestoreStatus status, Condition ready) {
+        return Plan.of(status)
+                .condition(ready)
+                .condition(Condition.of("Failed", true, ready.reason(), ready.message()));
+    }
+
     private static Plan<RestoreStatus> reportEnd(String reason, String message) {
         return reportWait(reason, message + ENDED).condition(Condition.of("Failed", true, reason, message));
     }

@@ -88,6 +88,9 @@ public record RestoreRequest(
     /** On the request of a {@link Recovery} that has begun: {@link #QUORUM}, or the latest revision that a member had then. */
     private static final String START = EtcdCluster.GROUP + "/recovery-start";
 
+    /** Beside a revision in {@link #START}: the latest entry of the log that a member had committed then. */
+    private static final String START_INDEX = EtcdCluster.GROUP + "/recovery-index";
+
     private static final String QUORUM = "quorum";
 
     /** Covers a clock that is set to the local time of a nearby zone. */
@@ -266,8 +269,16 @@ public record RestoreRequest(
     }
 
     Optional<Long> revisionAtStart() {
-        return Optional.ofNullable(annotations.get(START))
-                .filter(start -> start.matches("-?[0-9]{1,18}"))
+        return findNumber(START);
+    }
+
+    long indexAtStart() {
+        return findNumber(START_INDEX).orElse(0L);
+    }
+
+    private Optional<Long> findNumber(String annotation) {
+        return Optional.ofNullable(annotations.get(annotation))
+                .filter(text -> text.matches("-?[0-9]{1,18}"))
                 .map(Long::valueOf);
     }
 
@@ -275,9 +286,9 @@ public record RestoreRequest(
         return Plan.<ClusterStatus>withoutStatus().patch(named(), BootstrapRecord.annotate(START, QUORUM));
     }
 
-    Plan<ClusterStatus> recordRevisionAtStart(long revision) {
-        return Plan.<ClusterStatus>withoutStatus()
-                .patch(named(), BootstrapRecord.annotate(START, Long.toString(revision)));
+    Plan<ClusterStatus> recordProgressAtStart(long revision, long index) {
+        var progress = new TreeMap<>(Map.of(START, Long.toString(revision), START_INDEX, Long.toString(index)));
+        return Plan.<ClusterStatus>withoutStatus().patch(named(), Map.of("metadata", Map.of("annotations", progress)));
     }
 
     /** Records what the restore waits for. */

@@ -227,7 +227,7 @@ public final class RestoreSteps {
                                 null,
                                 request.undoKeys(),
                                 null,
-                                target.record().formed().stream().anyMatch(view::hasData) ? true : null)
+                                null)
                         .json(),
                 Boolean.TRUE.equals(request.spec().keepVolumes()),
                 List.of(),

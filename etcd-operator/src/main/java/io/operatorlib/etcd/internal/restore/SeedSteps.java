@@ -68,7 +68,7 @@ final class SeedSteps {
         }
         var recovery = new Recovery(target, request);
         if (recovery.isOutdated(attempt)) {
-            return Contribution.of(recovery.recordRevision().and(abandon()));
+            return Contribution.of(recovery.recordProgress().and(abandon()));
         }
         var refusal = refusal(request, attempt);
         if (refusal.filter(why -> restsOnTheClockAlone(why, request)).isPresent()

@@ -13,10 +13,8 @@
  *   <li>{@code fetch --or-empty}: writes an empty database if there are neither snapshots nor changes, and otherwise the latest state.
  *       With {@code --require-marker}, that needs an object {@code NAMESPACE/NAME/start-empty} that is at most a day old.
  *   <li>{@code fetch --scheduled}: the owner is a schedule, so later changes of another owner cause a warning.
- *   <li>{@code replay --no-fallback}: with {@code latest} and {@code --owner}, fails if another owner has later data that is unusable,
- *       instead of taking the owner's last state with a warning.
  *   <li>{@code list --to TARGET} or {@code --snapshot NAME}: reports in {@code choice} what {@code replay} would restore.
- *   <li>{@code list --created TIME}: an etcd cluster that has only later snapshots is no predecessor of the EtcdCluster.
+ *   <li>{@code --no-fallback} and {@code list --created TIME} have no effect. Stored restores and the plugin of an earlier release pass them.
  * </ul>
  */
 @NullMarked

@@ -158,7 +158,7 @@ final class MaintenanceStepsTest {
         assertThat(action(compared)).isEqualTo("Defragment[db-a]");
 
         var restored = cluster("", 900, 100);
-        restored.restored("{'cluster':'db','member':'db-a'}");
+        restored.restored("{'cluster':'db','store':{'type':'S3','path':'backups/etcd'},'snapshot':'a.db'}");
         apply(restored, restored.plan(Optional.of("operator")));
         apply(restored, restored.plan());
         assertThat(restored.steps()).containsExactly("create Pod");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import com.google.gson.JsonParser;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
+import io.operatorlib.Condition;
 import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
@@ -193,6 +195,34 @@ final class RestoreReconcilerTest {
         clusters.set(0, cluster("another uid"));
         assertThat(ready()).startsWith("False ClusterReplaced");
         assertThat(Planned.steps(plan())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"ClusterReplaced", "ClusterReplaced with data", "SpecInvalid", "AlreadyRestored", "Superseded"})
+    void aRestoreThatWillNeverBeReadyHasFailed(String end) {
+        requests.add(request(null));
+        assertThat(plan().conditions()).extracting(Condition::type).containsExactly("Ready");
+
+        switch (end) {
+            case "SpecInvalid" -> spec = parse("{'cluster':'db'}");
+            case "AlreadyRestored" -> progress.add(new Progress("ns", "db", null, List.of(spec.decision(name))));
+            case "Superseded" -> {
+                var map = new V1ConfigMap()
+                        .metadata(new V1ObjectMeta()
+                                .putAnnotationsItem(RestoreRequest.OUTCOME, "a.db")
+                                .putAnnotationsItem("etcd.database.coreos.com/superseded-by", "next"));
+                requests.set(0, RestoreRequest.of(map));
+            }
+            default -> {
+                clusters.set(0, cluster("another uid"));
+                status = end.endsWith("data") ? new RestoreStatus("a.db", null, null, null, null) : RestoreStatus.NONE;
+            }
+        }
+
+        assertThat(plan().conditions())
+                .map(condition -> condition.type() + " " + condition.status().text() + " " + condition.reason())
+                .containsExactly("Ready False " + end.split(" ", -1)[0], "Failed True " + end.split(" ", -1)[0]);
     }
 
     @Test

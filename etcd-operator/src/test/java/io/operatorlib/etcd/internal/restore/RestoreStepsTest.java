@@ -11,10 +11,12 @@ import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodCondition;
 import io.kubernetes.client.openapi.models.V1PodStatus;
+import io.operatorlib.Plan;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.EtcdException;
 import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
 import io.operatorlib.etcd.internal.cluster.membership.Survivors;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
@@ -28,6 +30,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The restore of a running cluster of three members with volumes. The simulation plays it to the end. */
 final class RestoreStepsTest {
@@ -118,6 +122,94 @@ final class RestoreStepsTest {
 
         cluster.failsWith(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER);
         assertThat(steps().toString()).contains("db-a-read");
+    }
+
+    private void recordCorruption(String... members) {
+        var corrupt = new CorruptMembers(List.of(members), /* majority= */ members.length == 1, 0);
+        patched(Planned.steps(Plan.withoutStatus().patch(cluster.maps.get(0), corrupt.stored()))
+                .get(0));
+    }
+
+    private void loseQuorum(long index) {
+        cluster.pods.values().stream()
+                .filter(pod -> ClusterFixture.SEEDS.contains(pod.getMetadata().getName()))
+                .forEach(pod -> pod.getStatus().getConditions().get(0).setStatus("False"));
+        cluster.failsWith(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER);
+        cluster.survivors = new Survivors(List.of(new Etcd.Survivor(cluster.url("db-a"), 4, index, 2)));
+    }
+
+    /** The ways to name the data of one member. */
+    static List<String> namedMembers() {
+        return List.of(
+                "{'cluster':'db','member':'db-a'}",
+                "{'cluster':'db','volume':{'claimName':'db-a'},'file':'data/member/snap/db'}",
+                "{'cluster':'db','volume':{'claimName':'db-a','path':'data'},'file':'member/snap/db'}");
+    }
+
+    @ParameterizedTest
+    @MethodSource("namedMembers")
+    void aRecoveryDoesNotReplaceAnIntactCluster(String spec) {
+        request(spec);
+        assertThat(steps()).singleElement().asString().contains("ClusterHasQuorum", "replaceMember");
+
+        recordCorruption("db-removed");
+        assertThat(steps().toString()).contains("ClusterHasQuorum").doesNotContain(Restoration.ANNOTATION + "=");
+
+        cluster.edited(SPEC.replace("'size':3", "'size':3,'maintenance':{'corruptionCheck':{'enabled':false}}"));
+        assertThat(steps().toString()).contains("ClusterHasQuorum", "corruptionCheck.enabled");
+    }
+
+    @ParameterizedTest
+    @MethodSource("namedMembers")
+    void aRecoveryReplacesACorruptClusterThatHasAQuorum(String spec) {
+        request(spec);
+        cluster.alarms = List.of("memberID:1 alarm:CORRUPT ");
+        cluster.known();
+        assertThat(steps().toString()).contains("recovery-start=quorum", Restoration.ANNOTATION + "=");
+
+        cluster.alarms = List.of();
+        cluster.known();
+        recordCorruption("db-a", "db-b", "db-c");
+        assertThat(steps().toString()).contains("recovery-start=quorum", Restoration.ANNOTATION + "=");
+    }
+
+    /** A change of users, roles or leases raises the index, and not the revision. */
+    @ParameterizedTest
+    @MethodSource("namedMembers")
+    void aRecoveryBeginsAgainIfAMemberHasCommittedAnEntryMeanwhile(String spec) {
+        loseQuorum(9);
+        request(spec);
+        var begun = steps();
+        noted(begun.get(0));
+        patched(begun.get(1));
+        assertThat(steps()).isNotEmpty().allMatch(Planned.Create.class::isInstance);
+
+        loseQuorum(13);
+
+        assertThat(steps().toString()).contains("recovery-index=13", Restoration.ANNOTATION + "=null");
+    }
+
+    /** Carries out a patch of the request. */
+    @SuppressWarnings("unchecked")
+    private void noted(Planned step) {
+        var metadata = (Map<String, Map<String, String>>)
+                Objects.requireNonNull(((Planned.Patch) step).patch().get("metadata"));
+        var old = cluster.requests.removeFirst();
+        cluster.requests.add(new RestoreRequest(
+                old.namespace(),
+                old.name(),
+                old.uid(),
+                old.restore(),
+                old.restoreUid(),
+                old.cluster(),
+                old.clusterUid(),
+                old.spec(),
+                old.declaredAt(),
+                false,
+                metadata.get("annotations"),
+                null,
+                null,
+                null));
     }
 
     @Test
@@ -212,6 +304,7 @@ final class RestoreStepsTest {
     @Test
     void aMemberIsAskedForItsDataWithTheUserOfTheCluster() {
         cluster.edited(SPEC.replace("'size':3", "'size':3,'userSecret':'etcd-root'"));
+        recordCorruption("db-a", "db-b", "db-c");
         request("{'cluster':'db','member':'db-a'}");
         patched(steps().get(1)); // after the note on the request
         var pod = (V1Pod) ((Planned.Create) steps().get(1)).object();

@@ -51,7 +51,7 @@ final class ClusterCertificatesTest {
     @SuppressWarnings("unchecked") // a patch of metadata
     void aMemberThatRestoresDataKeepsItsCertificate() {
         var cluster = running();
-        cluster.restored("{'cluster':'db','member':'db-a'}");
+        cluster.restored("{'cluster':'db','store':{'type':'S3','path':'backups/etcd'},'snapshot':'a.db'}");
         var begun = (Planned.Patch) steps(cluster).stream()
                 .filter(step -> step instanceof Planned.Patch && step.toString().contains(Restoration.ANNOTATION))
                 .findFirst()

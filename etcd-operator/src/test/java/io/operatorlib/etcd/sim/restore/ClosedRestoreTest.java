@@ -17,21 +17,22 @@ class ClosedRestoreTest {
     @Test
     void aRestoreEndsOnlyWhenClientsAreAdmitted() {
         try (var sim = Sim.seeded(1)) {
-            var cluster = TestCluster.converting(sim, TestCluster.shippedRole()).withStorage();
+            var cluster = TestCluster.converting(sim, TestCluster.shippedRole())
+                    .withStorage()
+                    .withJobs();
             cluster.createOnVolumes(1);
             cluster.converges(1);
+            String source = RestoreFields.ofNewSnapshot(cluster);
             cluster.editSpec("userSecret", "\"root\"");
             cluster.editSpec("authentication", json("{enabled: true, users: [{name: shop, secret: typo}]}"));
             cluster.kubernetes().create("/api/v1/namespaces/default/secrets", json("""
                     {apiVersion: v1, kind: Secret, metadata: {name: root}, stringData: {username: root, password: r1}}"""));
             String restores = TestCluster.CLUSTERS.replace("etcdclusters", "etcdrestores");
             Supplier<String> restore = () -> cluster.kubernetes().list(restores).toString();
-            String member = cluster.state().listed().iterator().next();
 
-            cluster.kubernetes()
-                    .create(restores, json("""
+            cluster.kubernetes().create(restores, json("""
                     {apiVersion: 'etcd.database.coreos.com/v1', kind: EtcdRestore, metadata: {name: back},
-                     spec: {cluster: db, %s}}""".formatted(RestoreFields.complete(cluster, "member: " + member))));
+                     spec: {cluster: db, %s}}""".formatted(RestoreFields.complete(cluster, source))));
             sim.pass(Duration.ofMinutes(1));
 
             assertThat(restore.get()).contains("MembersJoin", "typo", "admits no clients");

@@ -318,7 +318,10 @@ class RestoreMistakesTest {
 
     @Test
     void aRestoreFromTheVolumeOfAMemberNamesTheClaim() {
-        String member = start(1, true).get(0).flags.name();
+        var members = start(3, true);
+        String member = members.get(2).flags.name();
+        members.subList(0, 2).forEach(cluster.model()::pause);
+        sim.pass(Duration.ofSeconds(30));
 
         restore("copy", "volume: {claimName: " + member + "}, file: 'data/member/snap/db'");
 

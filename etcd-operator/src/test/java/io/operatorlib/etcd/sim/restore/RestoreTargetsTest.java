@@ -18,8 +18,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.LargeOnly;
 import testsupport.ShortCase;
 
@@ -172,29 +170,6 @@ class RestoreTargetsTest {
                 STORE + ", endpoints: ['http://other:2379'], schedule: {cron: '0 * * * *', continuous: true}");
         reports("EtcdBackup", "wrong", "SpecInvalid.*continuous");
         assertThat(cluster.runtime().snapshots().stored()).hasSize(1);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void theLatestStateMayFallBackOnlyIfTheDataIsLost(boolean lost) {
-        if (lost) {
-            cluster.state()
-                    .listed()
-                    .forEach(member -> cluster.kubernetes().delete("/api/v1/namespaces/default/pods/" + member));
-            reports("EtcdCluster", "db", "DataLost");
-        }
-
-        create("EtcdRestore", "back", "backup: once, to: {latest: true}");
-
-        sim.eventually(Duration.ofMinutes(5), "a pod restores", () -> listPods().contains("fetch-snapshot"));
-        assertThat(listPods().contains("--no-fallback")).isEqualTo(!lost);
-    }
-
-    private String listPods() {
-        return cluster.kubernetes()
-                .get("/api/v1/namespaces/default/pods")
-                .orElseThrow()
-                .toString();
     }
 
     private Map<String, String> keys() {

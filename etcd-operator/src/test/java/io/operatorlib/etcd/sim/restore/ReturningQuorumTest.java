@@ -118,7 +118,7 @@ class ReturningQuorumTest {
             cluster.converges(3);
             assertThat(cluster.model().agreed(cluster.state().newest()).keys())
                     .as(when)
-                    .containsKey("late");
+                    .containsEntry("late", "acknowledged");
         }
 
         @Override
@@ -181,9 +181,49 @@ class ReturningQuorumTest {
         }
     }
 
+    /** The model's survivors count keys as their revision, so a new value stands for a change of users, roles or leases. */
     @Test
-    void aMemberThatIsNamedBesideAQuorumReplacesTheClusterAndTheStatusNamesTheLoss() {
+    void aWriteThatRaisesNoRevisionIsKept() {
         try (var run = new Run()) {
+            run.cluster.model().stopsAfter(Duration.ofSeconds(20));
+            assertThat(run.cluster.model().propose(run.survivor, new LogEntry.Put("late", "former")))
+                    .isTrue();
+            run.loseQuorum(Return.FOR_ONE_WRITE);
+            run.declare(/* bestVolume= */ false);
+            run.sim.eventually(
+                    Duration.ofMinutes(1),
+                    "the copy has started",
+                    () -> run.cluster.model().clusters().size() == 2);
+
+            assertThat(run.returnAndWrite(Return.FOR_ONE_WRITE)).isTrue();
+
+            run.assertKept(Return.FOR_ONE_WRITE, "after a new value");
+        }
+    }
+
+    @Test
+    void aRecoveryThatIsAppliedAfterTheQuorumHasReturnedChangesNothing() {
+        try (var run = new Run()) {
+            run.loseQuorum(Return.FOR_GOOD);
+            assertThat(run.returnAndWrite(Return.FOR_GOOD)).isTrue();
+
+            run.declare(/* bestVolume= */ false);
+
+            assertThat(run.awaitEnd()).contains("ClusterHasQuorum");
+            assertThat(run.isReplaced()).isFalse();
+        }
+    }
+
+    @Test
+    void aTrustedMemberReplacesACorruptClusterAndTheStatusNamesTheLoss() {
+        try (var run = new Run()) {
+            run.others.get(0).dir.damage(1);
+            run.others.get(1).dir.damage(2);
+            run.sim.eventually(
+                    Duration.ofMinutes(20),
+                    "the difference is found",
+                    () -> run.cluster.state().condition("DataConsistent").startsWith("False NoMajority"));
+
             run.declare(/* bestVolume= */ false);
 
             assertThat(run.awaitEnd()).contains("\"Restored\"", "all writes during the restore");

@@ -18,11 +18,13 @@ class UndoAfterStorageChangeTest {
     @Test
     void theUndoOfTheUndoReadsItsSnapshotFromTheOldVolume() {
         try (var sim = Sim.seeded(1)) {
-            var cluster = TestCluster.converting(sim, TestCluster.shippedRole()).withStorage();
+            var cluster = TestCluster.converting(sim, TestCluster.shippedRole())
+                    .withStorage()
+                    .withJobs();
             cluster.createOnVolumes(1);
             cluster.converges(1);
             String old = cluster.state().listed().iterator().next();
-            restore(cluster, "wrong", "member: " + old, "Restored");
+            restore(cluster, "wrong", RestoreFields.ofNewSnapshot(cluster), "Restored");
             cluster.noVolumes();
             cluster.converges(1);
             restore(cluster, "back", "undo: wrong", "Restored");
@@ -42,11 +44,13 @@ class UndoAfterStorageChangeTest {
     @Test
     void aRestoreIsUndoneWhoseClaimsNameOnlyTheUidOfItsRequest() {
         try (var sim = Sim.seeded(1)) {
-            var cluster = TestCluster.converting(sim, TestCluster.shippedRole()).withStorage();
+            var cluster = TestCluster.converting(sim, TestCluster.shippedRole())
+                    .withStorage()
+                    .withJobs();
             cluster.createOnVolumes(1);
             cluster.converges(1);
             String old = cluster.state().listed().iterator().next();
-            restore(cluster, "wrong", "member: " + old, "Restored");
+            restore(cluster, "wrong", RestoreFields.ofNewSnapshot(cluster), "Restored");
             String claim = "/api/v1/namespaces/default/persistentvolumeclaims/" + old;
             assertThat(cluster.kubernetes().get(claim).toString()).contains("/replaced-by");
             cluster.kubernetes()

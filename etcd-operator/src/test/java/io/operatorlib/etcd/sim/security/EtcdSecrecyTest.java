@@ -156,12 +156,7 @@ class EtcdSecrecyTest {
         endOfFaults.run();
         cluster.converges(1);
         finish(cluster, "EtcdBackup", "\"store\": {\"type\": \"S3\", \"path\": \"b/etcd\"}");
-        finish(
-                cluster,
-                "EtcdRestore",
-                RestoreFields.complete(
-                        cluster,
-                        "member: " + cluster.state().listed().iterator().next()));
+        finish(cluster, "EtcdRestore", RestoreFields.complete(cluster, "store: {type: S3, path: 'b/etcd'}"));
     }
 
     private static void finish(TestCluster cluster, String kind, String spec) {

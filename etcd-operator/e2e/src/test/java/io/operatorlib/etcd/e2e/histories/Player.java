@@ -307,18 +307,26 @@ final class Player {
                 restore.replaced());
     }
 
-    /** A login needs a quorum, so a cluster with authentication keeps its members. */
+    /** A single member keeps its quorum, and a login needs one, so such a cluster refuses the recovery. */
     private void recover(String name) {
         var members = site.admin.members("db");
-        if (members.size() > 1 && !security.user()) {
-            var lost = members.subList(1, members.size());
-            var processes = lost.stream()
-                    .map(member -> EtcdAdmin.process(member.name()))
-                    .toList();
-            processes.forEach(ProcessHandle::destroyForcibly);
-            lost.forEach(member -> site.admin.loseData(member.name()));
+        String source = "member: " + members.get(0).name();
+        if (members.size() == 1 || security.user()) {
+            require(
+                    site.restore(name, source).equals("ClusterHasQuorum"),
+                    "an intact cluster stays",
+                    site.ready("EtcdRestore", name));
+            return;
         }
-        restore(name, "member: " + members.get(0).name(), expected.keys);
+        var lost = members.subList(1, members.size());
+        var processes =
+                lost.stream().map(member -> EtcdAdmin.process(member.name())).toList();
+        processes.forEach(ProcessHandle::destroyForcibly);
+        lost.forEach(member -> site.admin.loseData(member.name()));
+        Await.until(
+                "the quorum is lost",
+                () -> site.ready("EtcdCluster", "db").toString().contains("QuorumLost"));
+        restore(name, source, expected.keys);
     }
 
     private void copy(Expected.Snapshot snapshot) {

@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kubernetes.client.openapi.models.V1Node;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.etcd.e2e.BuildOutput;
+import io.operatorlib.etcd.e2e.ObjectStore;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KindRef;
+import io.operatorlib.quickstart.BackupAndRestore;
 import io.operatorlib.quickstart.Contents;
 import io.operatorlib.quickstart.EtcdAdmin;
 import io.operatorlib.quickstart.LoadWriter;
 import io.operatorlib.quickstart.MemberAccess;
 import io.operatorlib.quickstart.OnCluster;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 import testsupport.Await;
 import testsupport.Command;
+import testsupport.Programs;
 
 /** The undo of a restore on three real nodes, each with its own local volumes. */
 class UndoNightly {
@@ -34,11 +38,28 @@ class UndoNightly {
     void anUndoHasTheWritesThatFollowersAcknowledgedWhileTheirKubeletsWereLate(
             @TempDir(factory = TempDirFactory.Standard.class, cleanup = CleanupMode.ON_SUCCESS) Path folder)
             throws Exception {
-        try (var cluster = RealCluster.withOperator(folder)) {
+        try (var cluster = RealCluster.withOperator(folder);
+                var store = ObjectStore.start(
+                        Programs.s3Server(),
+                        Files.createDirectory(folder.resolve("s3")),
+                        RealCluster.MACHINE,
+                        "backups")) {
             var admin = cluster.namespace("undo");
             admin.apply(EtcdAdmin.plainCluster("db", 3, OnCluster.version(BuildOutput.file("etcd-operator")))
                     + "  storage: {persistent: {size: 1Gi}}\n");
             Await.until("the cluster serves", () -> admin.healthy("db", 3));
+            admin.apply(store.secret("s3") + """
+
+                    ---
+                    {apiVersion: etcd.database.coreos.com/v1, kind: EtcdBackup, metadata: {name: once},
+                     spec: {cluster: db, store: {type: S3, path: backups/etcd, secret: s3}}}
+                    """);
+            Await.until(
+                    "there is a snapshot",
+                    () -> admin.client()
+                            .find(BackupAndRestore.BACKUPS, admin.key("once"))
+                            .filter(backup -> Json.flag(backup, "status", "snapshot", "verified"))
+                            .isPresent());
             String leader = Json.text(admin.cluster("db").orElseThrow(), "status", "leader");
             var late = admin.members("db").stream()
                     .map(EtcdAdmin.Member::name)
@@ -52,7 +73,7 @@ class UndoNightly {
             try (var writer = LoadWriter.paced("key/", () -> old, MemberAccess::client)) {
                 Await.until("an application writes", () -> writer.acknowledged() > WRITES);
                 cordon(admin, late, true); // the restored member needs a kubelet that runs
-                restore(admin, "back", "member: " + leader);
+                restore(admin, "back", "backup: once, to: {latest: true}");
                 kubelets.forEach(kubelet -> Command.signal("STOP", kubelet));
                 try {
                     Await.until(

@@ -68,7 +68,7 @@ class PluginE2E {
         assertThat(contents(user)).containsExactly("first", "piped", "second", "2");
 
         user.run("ctl --local -- del first");
-        var interrupted = user.start("restore db --yes");
+        var interrupted = user.start("restore db --yes --snapshot " + snapshot);
         Await.until(
                 "the restore begins",
                 () -> interrupted.err().contains("Created")
@@ -76,7 +76,10 @@ class PluginE2E {
         assertThat(interrupted.err()).contains("Created", snapshot);
         Command.signal("INT", interrupted.child().process().pid());
         assertThat(interrupted.expect(130).err()).contains("goes on", "kubectl delete etcdrestore db-restore-");
-        assertThat(user.start("restore db --yes").expect(0).err()).contains("already under way");
+        assertThat(user.start("restore db --yes --snapshot " + snapshot)
+                        .expect(0)
+                        .err())
+                .contains("already under way");
         assertThat(contents(user)).containsExactly("first", "piped");
 
         user.run("undo db --yes");

@@ -7,6 +7,7 @@ import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
 import io.operatorlib.kubectl.internal.io.Kubectl;
 import io.operatorlib.kubectl.internal.io.Text;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Parameters;
@@ -33,11 +34,21 @@ abstract class ClusterCommand extends Subcommand {
         return false;
     }
 
+    /** What is wrong with the options together; empty if nothing is. */
+    Optional<String> findUsageError() {
+        return Optional.empty();
+    }
+
     @Override
     protected final int execute() {
         if (needsName() && clusterName.isEmpty()) {
             terminal.tell(
                     "error: name the cluster. To list them: " + plugin.kubectl().suggest("get", "etcd"));
+            return ExitCode.USAGE;
+        }
+        var error = findUsageError();
+        if (error.isPresent()) {
+            terminal.tell("error: " + error.get());
             return ExitCode.USAGE;
         }
         var cluster = findCluster(plugin.kubectl());

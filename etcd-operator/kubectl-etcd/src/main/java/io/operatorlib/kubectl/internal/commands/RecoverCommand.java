@@ -36,7 +36,7 @@ final class RecoverCommand extends ReplaceDataCommand {
         return List.of(super.readPremises(cluster), cluster.text("status.recovery.manifest"), isIntact(cluster));
     }
 
-    /** The operator takes the data of a named member even then, and that member may be far behind. */
+    /** The operator refuses a recovery then, so the user is not asked to confirm one. */
     private static boolean isIntact(Doc cluster) {
         var available = cluster.condition("Available");
         return (available.is("status", "True") || available.is("reason", "NoSpace"))

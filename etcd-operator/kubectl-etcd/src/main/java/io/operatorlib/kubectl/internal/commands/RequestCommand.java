@@ -109,8 +109,7 @@ abstract class RequestCommand extends ChangeCommand {
                 "patch", "etcd", cluster.name(), "--type=merge", "-p", removal().toString());
         String goesOn = "The request goes on.\n  Follow it: " + kubectl.suggest("etcd", "status", cluster.name())
                 + "\n  Cancel the rest: " + cancel;
-        // operators before 0.2.0 record no refusals
-        if (!present.has(field) || hasCompletedAll(cluster) || findState(cluster) != State.OPEN) {
+        if (!present.has(field) || findState(cluster) != State.OPEN) {
             var patch =
                     Doc.NONE.with("metadata.uid", cluster.text("metadata.uid")).with(REQUESTS, request(cluster, now));
             return follow(kubectl, submit(() -> kubectl.patch(Resources.CLUSTERS, cluster.name(), patch), goesOn));

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,7 +26,7 @@ final class RestoreCommand extends ReplaceDataCommand {
             names = "--snapshot",
             paramLabel = "NAME",
             converter = SnapshotName.class,
-            description = "Default: the newest, unless there is a doubt.")
+            description = "The snapshot to restore. You need this option or --to.")
     String snapshot = "";
 
     @Option(
@@ -39,7 +40,7 @@ final class RestoreCommand extends ReplaceDataCommand {
             names = "--to",
             paramLabel = "TARGET",
             converter = Target.class,
-            description = "From a continuous backup: a time such as 2030-12-24T14:07:30Z, a revision, or latest.")
+            description = "latest, or from a continuous backup a revision, or a time such as 2030-12-24T14:07:30Z.")
     Doc to = Doc.NONE;
 
     @Option(
@@ -59,7 +60,7 @@ final class RestoreCommand extends ReplaceDataCommand {
         super(plugin, "restore");
     }
 
-    /** Refuses an empty name too: that of an unset variable must not stand for the newest snapshot. */
+    /** Refuses an empty name too: that of an unset variable must not count as a missing option. */
     static final class SnapshotName implements CommandLine.ITypeConverter<String> {
         @Override
         public String convert(String text) {
@@ -93,6 +94,17 @@ final class RestoreCommand extends ReplaceDataCommand {
                         + "' is not latest, a revision, or a time with its zone, such as 2030-12-24T14:07:30Z");
             }
         }
+    }
+
+    /** The newest snapshot is no default, because the store may have later changes. */
+    @Override
+    Optional<String> findUsageError() {
+        return snapshot.isEmpty() && !to.exists()
+                ? Optional.of(
+                        "name the state to restore: --to latest for the newest data in the store, or --snapshot NAME."
+                                + " To list the snapshots: "
+                                + plugin.kubectl().suggest("etcd", "snapshots", clusterName))
+                : Optional.empty();
     }
 
     @Override
@@ -131,12 +143,8 @@ final class RestoreCommand extends ReplaceDataCommand {
             refuseRepeat(last, !to.has("latest") && agreesWith(last.at("spec"), cluster));
             return proposeTarget(kubectl, cluster, stores);
         }
-        var proposal =
-                snapshot.isEmpty() ? proposeNewest(kubectl, cluster, stores) : proposeNamed(Store.single(stores));
-        refuseRepeat(
-                last,
-                !last.has("spec.to") && last.is("spec.snapshot", proposal.spec().text("snapshot")));
-        return proposal;
+        refuseRepeat(last, !last.has("spec.to") && last.is("spec.snapshot", snapshot));
+        return proposeNamed(Store.single(stores));
     }
 
     private void refuseRepeat(Doc last, boolean repeated) {
@@ -148,23 +156,15 @@ final class RestoreCommand extends ReplaceDataCommand {
         }
     }
 
-    private static List<String> identify(Doc cluster) {
-        return List.of(
-                "--own=" + cluster.text("metadata.uid") + "," + cluster.text("status.clusterId"),
-                "--created=" + cluster.time("metadata.creationTimestamp"));
-    }
-
     /** The options that the operator gives the pod of this restore. */
     private List<String> describeRequest(Kubectl kubectl, Doc cluster, Store store) {
-        var request = new ArrayList<>(identify(cluster));
+        var request = new ArrayList<String>();
+        request.add("--own=" + cluster.text("metadata.uid") + "," + cluster.text("status.clusterId"));
         request.add("--to=" + (to.has("latest") ? "latest" : to.text("time") + to.text("revision")));
         request.add("--owner=" + kubectl.namespace() + "/" + store.backup().name());
         request.add("--max-version=" + cluster.text("spec.version").replaceFirst("^v", ""));
         if (!snapshot.isEmpty()) {
             request.add("--snapshot=" + snapshot);
-        }
-        if (!cluster.condition("Ready").is("reason", "DataLost")) {
-            request.add("--no-fallback");
         }
         return request;
     }
@@ -192,11 +192,23 @@ final class RestoreCommand extends ReplaceDataCommand {
                 : "";
     }
 
-    private Proposal proposeTarget(Kubectl kubectl, Doc cluster, List<Store> stores) {
-        // the changes stay in the store when the continuous backup is turned off
+    /** The store of the continuous backup, unless {@code latest} may be in another one. The user decides between several. */
+    private Store chooseStore(List<Store> stores) {
         var continuous =
                 stores.stream().filter(any -> any.findContinuous().isPresent()).toList();
-        var store = Store.single(continuous.isEmpty() ? stores : continuous);
+        if (continuous.size() != 1) { // the changes stay in the store when the continuous backup is turned off
+            return Store.single(continuous.isEmpty() || to.has("latest") ? stores : continuous);
+        }
+        var store = continuous.getFirst();
+        boolean current =
+                store.findContinuous().orElseThrow().condition("Continuous").is("status", "True");
+        boolean overtaken = !current
+                && stores.stream().anyMatch(other -> other.findLastStored().isAfter(store.findLastStored()));
+        return overtaken && to.has("latest") ? Store.single(stores) : store;
+    }
+
+    private Proposal proposeTarget(Kubectl kubectl, Doc cluster, List<Store> stores) {
+        var store = chooseStore(stores);
         String name =
                 Text.or(backup, store.findContinuous().orElse(store.backup()).name());
         var spec = Doc.NONE.with("backup", name).with("to", acceptUnproven ? to.with("acceptUnproven", true) : to);
@@ -223,29 +235,10 @@ final class RestoreCommand extends ReplaceDataCommand {
     private Proposal proposeNamed(Store store) {
         String time =
                 snapshot.replaceFirst("^(\\d{4})(\\d\\d)(\\d\\d)T(\\d\\d)(\\d\\d)(\\d\\d).*", "$1-$2-$3T$4:$5:$6Z");
-        return proposal(store.backup().name(), snapshot, snapshot, time);
-    }
-
-    private Proposal proposeNewest(Kubectl kubectl, Doc cluster, List<Store> stores) {
-        var listing = Store.list(kubectl, cluster, stores, identify(cluster));
-        // scripts of 0.2.0 restore the newest snapshot this way, so it is not refused
-        terminal.tell(
-                listing.laterChanges()
-                        ? "warning: the store has changes of a continuous backup, which this restore leaves out."
-                                + " To restore them too, add --to latest, or --to with a time or a revision."
-                        : "warning: without --to or --snapshot, this restores the newest snapshot.");
-        var newest = new NewestSnapshot(listing, stores.size() > 1, cluster).require(host.now());
-        return proposal(
-                Text.or(backup, newest.text("backup")),
-                newest.text("name"),
-                Store.describe(newest, host.now()),
-                newest.text("takenAt"));
-    }
-
-    private static Proposal proposal(String backup, String name, String description, String time) {
+        String name = store.backup().name();
         return new Proposal(
-                Doc.NONE.with("backup", backup).with("snapshot", name),
-                "the snapshot " + description + " in the store of " + backup,
+                Doc.NONE.with("backup", name).with("snapshot", snapshot),
+                "the snapshot " + snapshot + " in the store of " + name,
                 "all writes since " + time + ", also those during the restore");
     }
 }

@@ -31,7 +31,7 @@ final class SnapshotsCommand extends ClusterCommand {
     @Override
     int run(Kubectl kubectl, Doc cluster) {
         var stores = Store.find(kubectl, cluster, backup);
-        var listing = Store.list(kubectl, cluster, stores, List.of());
+        var listing = Store.list(kubectl, cluster, stores);
         var backups = stores.stream().flatMap(store -> store.backups().stream()).toList();
         var uploaders = backups.stream()
                 .filter(any -> any.is("spec.schedule.continuous", "true"))

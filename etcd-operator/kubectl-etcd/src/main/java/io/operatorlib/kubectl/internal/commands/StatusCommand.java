@@ -136,7 +136,7 @@ final class StatusCommand extends ClusterCommand {
     }
 
     /** The time of the newest state that can be restored; the epoch if it is unknown. */
-    private static Instant findLastStored(Doc backup) {
+    static Instant findLastStored(Doc backup) {
         return Collections.max(List.of(
                 backup.time("status.lastVerified"), findLastPeriod(backup).time("until")));
     }

@@ -39,14 +39,8 @@ record Store(List<Doc> backups) {
     private static final Pattern OF_LIST =
             Pattern.compile("--(cluster|target|keys|store-.*|s3-.*|proxy|no-proxy|workload-identity)(=.*)?");
 
-    /**
-     * @param snapshots the newest first
-     * @param laterChanges whether the newest snapshot may lack changes that a continuous backup has stored
-     * @param choices for each store with snapshots, the one with the newest first: its {@code newest} snapshot, and what
-     *     a restore would choose, which the program of an earlier release does not tell
-     */
-    record Listing(
-            List<Doc> snapshots, List<Doc> periods, List<String> warnings, boolean laterChanges, List<Doc> choices) {}
+    /** @param snapshots the newest first */
+    record Listing(List<Doc> snapshots, List<Doc> periods, List<String> warnings) {}
 
     /** @param chosen the name of an EtcdBackup; empty for all */
     static List<Store> find(Kubectl kubectl, Doc cluster, String chosen) {
@@ -104,6 +98,12 @@ record Store(List<Doc> backups) {
                 .findFirst();
     }
 
+    /** The time of the newest state that its backups report; the epoch if it is unknown. */
+    Instant findLastStored() {
+        return Collections.max(
+                backups.stream().map(StatusCommand::findLastStored).toList());
+    }
+
     /** The EtcdBackups of one store may have different Secrets. The one that took the snapshot comes first. */
     private Doc findKeyHolder(Doc snapshot) {
         return backups.stream()
@@ -120,31 +120,21 @@ record Store(List<Doc> backups) {
     }
 
     /** Runs {@code snapshot list} in pods like those of the backups, which have the credentials, the volume and the network. */
-    static Listing list(Kubectl kubectl, Doc cluster, List<Store> stores, List<String> request) {
+    static Listing list(Kubectl kubectl, Doc cluster, List<Store> stores) {
         var snapshots = new ArrayList<Doc>();
         var periods = new ArrayList<Doc>();
         var warnings = new ArrayList<String>();
-        var choices = new ArrayList<Doc>();
-        boolean laterChanges = false;
         var terminal = new Terminal(kubectl.host());
         for (var store : stores) {
             terminal.tell("Reading the store of the EtcdBackup "
                     + store.backup().name() + (stores.size() > 1 ? " (--backup chooses one)" : "") + " ...");
-            var result = store.read(kubectl, cluster, request);
-            result.list("snapshots").stream()
-                    .findFirst()
-                    .ifPresent(newest -> choices.add(
-                            result.only("choice").with("newest", withNames(newest, store.findKeyHolder(newest)))));
+            var result = store.read(kubectl, cluster, List.of());
             result.list("snapshots")
                     .forEach(snapshot -> snapshots.add(withNames(snapshot, store.findKeyHolder(snapshot))));
             result.list("periods")
                     .forEach(period -> periods.add(period.with(
                             "backup",
                             store.findContinuous().orElse(store.backup()).name())));
-            // the program of an earlier release does not tell
-            laterChanges |= result.has("laterChanges")
-                    ? result.is("laterChanges", "true")
-                    : !result.list("periods").isEmpty();
             if (result.has("warning")) {
                 warnings.add(result.text("warning"));
                 terminal.tell("warning: " + result.text("warning"));
@@ -152,19 +142,12 @@ record Store(List<Doc> backups) {
         }
         snapshots.sort(
                 Comparator.comparing((Doc snapshot) -> snapshot.time("takenAt")).reversed());
-        choices.sort(
-                Comparator.comparing((Doc any) -> any.time("newest.takenAt")).reversed());
-        return new Listing(snapshots, periods, warnings, laterChanges, choices);
+        return new Listing(snapshots, periods, warnings);
     }
 
     /** @param request the options of a restore, whose choice the result then has */
     Doc read(Kubectl kubectl, Doc cluster, List<String> request) {
-        var template = findTemplate(kubectl);
-        var result = run(kubectl, cluster, toListing(template, request));
-        if (result.is("reason", "BadArgument")
-                && !request.isEmpty()) { // the Job of a backup keeps the image of its time
-            result = run(kubectl, cluster, toListing(template, List.of()));
-        }
+        var result = run(kubectl, cluster, toListing(findTemplate(kubectl), request));
         if (!result.has("snapshots")) {
             throw new Failure("the store of " + backup().name() + " cannot be read: " + Resources.describe(result));
         }
@@ -203,7 +186,7 @@ record Store(List<Doc> backups) {
                 .flatMap(any -> Stream.ofNullable(templates.get(any.text("metadata.uid"))))
                 .findFirst()
                 .orElseThrow(() -> new Failure("the EtcdBackup " + backup().name()
-                        + " has no Job or CronJob that shows how to reach its store. Take a backup first, or restore with --snapshot. For its last snapshot: "
+                        + " has no Job or CronJob that shows how to reach its store. Take a backup first. For its last snapshot: "
                         + kubectl.suggest("describe", "etcdbackup", backup().name())));
     }
 

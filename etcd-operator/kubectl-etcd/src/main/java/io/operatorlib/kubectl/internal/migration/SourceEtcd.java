@@ -141,7 +141,13 @@ final class SourceEtcd {
     Optional<String> findRenewal(Wait wait, Duration least, Consumer<Doc> check) {
         var host = kubectl.host();
         var quietAt = host.now().plus(least);
-        var sessions = new ArrayList<>(listLeases().stream()
+        var leases = listLeases();
+        if (leases.size() > MOST_LEASES) {
+            new Terminal(host)
+                    .tell("warning: " + (leases.size() - MOST_LEASES) + " of " + leases.size()
+                            + " leases are not checked, so a client that only renews one of them is not noticed");
+        }
+        var sessions = new ArrayList<>(leases.stream()
                 .limit(MOST_LEASES)
                 .map(id -> ask("lease", "timetolive", "--keys", "--", Long.toString(id, 16)))
                 .filter(lease -> !lease.list("keys").isEmpty() && lease.number("ttl") <= SHORT_LEASE.toSeconds())

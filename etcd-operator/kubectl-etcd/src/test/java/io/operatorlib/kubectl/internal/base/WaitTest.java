@@ -14,7 +14,7 @@ final class WaitTest {
         host.onSleep = () -> host.keys("etcdrestores")
                 .forEach(key -> host.report(key, "Ready", false, "MembersJoin", "it is " + host.now()));
 
-        String printed = host.expect(1, "restore db -y --timeout 70s");
+        String printed = host.expect(1, "restore db -y --to latest --timeout 70s");
 
         assertThat(printed.lines().filter(line -> line.matches(" *\\d+s  MembersJoin.*")))
                 .hasSize(3);

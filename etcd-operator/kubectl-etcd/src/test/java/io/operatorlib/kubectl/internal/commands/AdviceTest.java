@@ -63,8 +63,6 @@ class AdviceTest {
     void lostDataIsRestoredWithTheChangesOfAContinuousBackup(String reason) {
         host.set(DB, "status.reason", reason);
         host.set("etcdbackups/nightly", "spec.schedule.continuous", true);
-        host.log = Doc.of(Map.of("snapshots", List.of(FakeHost.snapshot()), "laterChanges", true))
-                .toString();
         completeRestores();
 
         adviseOn(reason).runPlugin(0);
@@ -218,7 +216,7 @@ class AdviceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"backup,etcdbackups/", "restore,etcdrestores/"})
+    @CsvSource({"backup,etcdbackups/", "restore --to latest,etcdrestores/"})
     void anUnfinishedBackupOrRestoreIsFollowedAndCancelled(String command, String plural) {
         String screen = host.expect(1, command + " db --timeout 1s");
         String key = plural + lastCreated().name();
@@ -257,7 +255,7 @@ class AdviceTest {
     @Test
     void aRestoreIsUndoneAndSoIsItsUndo() {
         completeRestores();
-        var undo = copy(host.expect(0, "restore db"), "Restored:");
+        var undo = copy(host.expect(0, "restore db --to latest"), "Restored:");
         String restored = lastCreated().name();
 
         undo.runPlugin(0);
@@ -273,8 +271,8 @@ class AdviceTest {
         "recover db,proposes no recovery",
         "recover db --member db-a,has a quorum",
         "replace db db-a,still a member",
-        "restore db,Look again",
-        "restore db -y,See the cluster"
+        "restore db --to latest,Look again",
+        "restore db -y --to latest,See the cluster"
     })
     void aCommandThatCannotGoOnLeadsToTheStatus(String command, String label) {
         host.answer = () -> {
@@ -298,7 +296,8 @@ class AdviceTest {
             host.set(key, "status.restored", "the snapshot");
             host.report(DB, "Ready", false, "DataLost", "");
         });
-        String status = copy(host.expect(1, "restore db"), "lost its quorum").runPlugin(3);
+        String status = copy(host.expect(1, "restore db --to latest"), "lost its quorum")
+                .runPlugin(3);
         completeRestores();
 
         copy(status, "Next:").runPlugin(0);

@@ -60,23 +60,23 @@ class ChangeCommandTest {
         host.answer = () -> "db";
         answerRestores("Restored");
 
-        assertThat(host.expect(0, "restore db"))
+        assertThat(host.expect(0, "restore db --snapshot " + FakeHost.SNAPSHOT))
                 .contains("all writes since 2030-12-24T02:30:00Z", "kubectl etcd undo db");
 
-        assertThat(host.created.get(1).at("spec"))
+        assertThat(host.created.get(0).at("spec"))
                 .isEqualTo(Doc.of(Map.of(
                         "cluster", "db", "clusterId", "12e4", "backup", "nightly", "snapshot", FakeHost.SNAPSHOT)));
     }
 
     @Test
     void nothingIsRestoredWithoutConsent() {
-        assertThat(host.expect(1, "restore db")).contains("Loses:", "--yes");
+        assertThat(host.expect(1, "restore db --to latest")).contains("Loses:", "--yes");
         host.terminal = true;
-        assertThat(host.expect(1, "restore db")).contains("Nothing was changed");
+        assertThat(host.expect(1, "restore db --to latest")).contains("Nothing was changed");
         host.answer = () -> {
             throw new Interruption();
         };
-        assertThat(host.expect(130, "restore db")).contains("Nothing was changed");
+        assertThat(host.expect(130, "restore db --to latest")).contains("Nothing was changed");
         assertThat(host.keys("etcdrestores")).isEmpty();
         assertThat(host.keys("jobs")).isEmpty();
     }
@@ -136,16 +136,15 @@ class ChangeCommandTest {
     @Test
     void aRepeatedCommandNeitherRestoresNorUndoesTwice() {
         pressCtrlC();
-        assertThat(host.expect(130, "restore db -y"))
+        assertThat(host.expect(130, "restore db -y --to latest"))
                 .contains("goes on", "kubectl delete etcdrestore db-restore-20301224-120000 -n shop");
         assertThat(host.expect(1, "restore db -y --snapshot other.db")).contains("another restore");
         answerRestores("Restored");
-        assertThat(host.expect(0, "restore db -y")).contains("already under way");
-        host.store(FakeHost.snapshot().with("key", "newer.db"));
-        assertThat(host.expect(1, "restore db -y")).contains("--again");
+        assertThat(host.expect(0, "restore db -y --to latest")).contains("already under way");
+        assertThat(host.expect(1, "restore db -y --to latest")).contains("--again");
         assertThat(host.keys("etcdrestores")).hasSize(1);
 
-        host.expect(0, "restore db -y --again");
+        host.expect(0, "restore db -y --to latest --again");
         host.expect(0, "undo db -y");
         assertThat(host.expect(1, "undo db -y")).contains("already been undone");
         assertThat(host.keys("etcdrestores")).hasSize(3);
@@ -155,7 +154,7 @@ class ChangeCommandTest {
     @CsvSource({"Damaged,withdrawn,0", "PodNotRunning,goes on,1", "Restoring,timed out,1"})
     void aRestoreThatDoesNotSucceedFailsAndTellsWhatIsLeft(String reason, String text, int left) {
         answerRestores(reason);
-        assertThat(host.expect(1, "restore db -y --timeout 3m")).contains(reason, text);
+        assertThat(host.expect(1, "restore db -y --to latest --timeout 3m")).contains(reason, text);
         assertThat(host.keys("etcdrestores")).hasSize(left);
     }
 
@@ -167,16 +166,15 @@ class ChangeCommandTest {
             operator.run();
             host.leaseRenewed = false;
         };
-        assertThat(host.expect(1, "restore db -y")).contains("no operator is observing", "goes on");
+        assertThat(host.expect(1, "restore db -y --to latest")).contains("no operator is observing", "goes on");
     }
 
     @Test
-    void aSnapshotThatTheOperatorsProgramDoubtsIsNotChosen() {
+    void aTargetThatThePreviewRefusesIsNotRestored() {
         host.log = Doc.parse("{choice: {reason: SnapshotAmbiguous, message: 'its words'}}")
                 .with("snapshots", List.of(FakeHost.snapshot()))
                 .toString();
 
-        assertThat(host.expect(1, "restore db -y")).contains("its words", "--snapshot");
         assertThat(host.expect(1, "restore db -y --to latest --show-revision"))
                 .contains("its words", "Nothing was changed");
         assertThat(host.keys("etcdrestores")).isEmpty();
@@ -185,76 +183,20 @@ class ChangeCommandTest {
     }
 
     @Test
-    void theSnapshotsFromBeforeARebuildCauseNoDoubtOfThePlugin() {
-        host.store(
-                FakeHost.snapshot(),
-                FakeHost.snapshot()
-                        .with("takenAt", "2029-12-01T00:00:00Z")
-                        .with("key", "older.db")
-                        .with("clusterId", "ff")
-                        .with("owner", "shop/former"));
+    void aListingNamesTheBackupThatTookEachSnapshot() {
+        host.store(FakeHost.snapshot().with("key", "older.db").with("owner", "shop/former"));
 
-        assertThat(host.expect(0, "restore db --dry-run")).contains("snapshot: " + FakeHost.SNAPSHOT);
         assertThat(host.expect(0, "snapshots")).containsPattern("older.db .* former");
     }
 
-    @Test
-    void theNewestSnapshotInTheListingOfAnEarlierReleaseIsNamedUnlessItIsDoubtful() {
-        var newest = FakeHost.snapshot();
-        var older = newest.with("takenAt", "2029-12-01T00:00:00Z").with("key", "older.db");
+    @ParameterizedTest
+    @ValueSource(strings = {"", " -y", " --dry-run", " -y --backup nightly", " -y --again", " -y --accept-unproven"})
+    void aRestoreThatNamesNoStateIsRefused(String options) {
+        answerRestores("Restored");
 
-        listWithoutChoice(newest, older);
-        assertThat(host.expect(0, "restore db --dry-run")).contains("snapshot: " + FakeHost.SNAPSHOT);
-        listWithoutChoice(newest.with("verified", false), older);
-        assertThat(host.expect(1, "restore db -y")).contains("not verified", "older.db");
-        listWithoutChoice(newest, older.with("revision", 8));
-        assertThat(host.expect(1, "restore db -y")).contains("higher revision");
-        listWithoutChoice(newest, older.with("clusterId", "ff"));
-        assertThat(host.expect(1, "restore db -y")).contains("different etcd clusters");
-        assertThat(host.keys("etcdrestores")).isEmpty();
-    }
-
-    private void listWithoutChoice(Doc... snapshots) {
-        host.log = Doc.NONE
-                .with("snapshots", List.of(snapshots))
-                .with("laterChanges", true)
-                .toString();
-    }
-
-    @Test
-    void theOnlySnapshotIsNotRestoredUnnamedIfItIsNotVerified() {
-        host.store(FakeHost.snapshot().with("verified", false));
-
-        assertThat(host.expect(1, "restore db -y")).contains("not verified", "--snapshot");
-        assertThat(host.keys("etcdrestores")).isEmpty();
-    }
-
-    private void addSecondStore(Doc listing) {
-        host.add("etcdbackups/offsite", "{spec: {cluster: db, store: {path: c}, schedule: {keep: 1}}}");
-        host.add(
-                "cronjobs/offsite-backup",
-                host.get("cronjobs/nightly-backup").toString().replace("nightly", "offsite"));
-        String first = host.log;
-        host.aroundCall = () -> host.log = host.created.size() < 2 ? first : listing.toString();
-    }
-
-    @Test
-    void aSecondStoreWhoseSnapshotsCannotBeReadIsNotPassedOver() {
-        addSecondStore(Doc.parse("{snapshots: [], warning: 'a manifest is damaged'}"));
-
-        assertThat(host.expect(1, "restore db -y"))
-                .contains("not all snapshots can be read", "its store with --backup");
-        assertThat(host.keys("etcdrestores")).isEmpty();
-    }
-
-    @Test
-    void theNewerSnapshotOfAForeignClusterInASecondStoreIsNotChosen() {
-        var foreign =
-                FakeHost.snapshot().with("clusterId", "ff").with("revision", 9).with("takenAt", "2030-12-24T03:00:00Z");
-        addSecondStore(Doc.NONE.with("choice.revision", 9).with("snapshots", List.of(foreign)));
-
-        assertThat(host.expect(1, "restore db -y")).contains("different etcd clusters", "offsite");
-        assertThat(host.keys("etcdrestores")).isEmpty();
+        assertThat(host.expect(2, "restore db" + options))
+                .contains("--to latest", "--snapshot NAME", "kubectl etcd snapshots db");
+        assertThat(host.created).isEmpty();
     }
 
     @Test
@@ -266,7 +208,7 @@ class ChangeCommandTest {
                         .list("spec.template.spec.containers")
                         .get(0)
                         .texts("args"))
-                .contains("--to=latest", "--owner=shop/nightly", "--own=db,12e4", "--no-fallback");
+                .contains("--to=latest", "--owner=shop/nightly", "--own=db,12e4");
 
         host.forbidden = "create jobs";
         assertThat(host.expect(0, "restore db --dry-run --to latest --show-revision"))
@@ -285,7 +227,8 @@ class ChangeCommandTest {
 
     @Test
     void showingTheRevisionNeedsATarget() {
-        assertThat(host.expect(1, "restore db -y --show-revision")).contains("--to latest");
+        assertThat(host.expect(1, "restore db -y --snapshot a.db --show-revision"))
+                .contains("--to latest");
         assertThat(host.created).isEmpty();
     }
 
@@ -370,15 +313,6 @@ class ChangeCommandTest {
         assertThat(host.get(DB).text(RESTART_AT)).isEqualTo("2030-12-24T12:00:01Z");
     }
 
-    @Test
-    void aRequestWithoutEffectIsOverwrittenIfTheOperatorRecordsNoRefusals() {
-        host.set(DB, RESTART_AT, "2029-01-01T00:00:00Z");
-        host.report(DB, "RequestsCompleted", true, "Completed", "the operator's words");
-        host.onSleep = () -> accept("Completed", "restartAt", "2030-12-24T12:00:00Z");
-
-        assertThat(host.expect(0, "restart db")).contains("Done: restartAt 2030-12-24T12:00:00Z");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"2029-01-01T00:00:00Z", "2030-05-01T00:00:00Z", "2030-02-30T00:00:00Z"})
     void aRequestWithoutEffectIsOverwritten(String time) {
@@ -453,7 +387,7 @@ class ChangeCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"restore db -y", "undo db earlier -y"})
+    @ValueSource(strings = {"restore db -y --to latest", "undo db earlier -y"})
     void aRestoreWhoseDataIsLostAgainIsNeitherAwaitedNorFollowed(String command) {
         host.onSleep = () -> host.keys("etcdrestores").forEach(key -> {
             host.report(key, "Ready", false, "MembersJoin", "");
@@ -473,7 +407,7 @@ class ChangeCommandTest {
             host.report(key, "Failed", true, "OfALaterRelease", "no");
         });
         host.onSleep.run();
-        assertThat(host.expect(1, "restore db -y"))
+        assertThat(host.expect(1, "restore db -y --to latest"))
                 .contains("Created", "withdrawn")
                 .doesNotContain("edit it");
     }
@@ -505,9 +439,9 @@ class ChangeCommandTest {
     @Test
     void volumesThatAreOnlyInTheSpecPromiseNoUndo() {
         host.report(DB, "Available", false, "QuorumLost", "");
-        assertThat(host.expect(1, "restore db")).contains("Undo:     no");
+        assertThat(host.expect(1, "restore db --to latest")).contains("Undo:     no");
         host.set("pods/db-a", "spec.volumes", Doc.of(List.of(Doc.parse("{name: data, persistentVolumeClaim: {}}"))));
-        assertThat(host.expect(1, "restore db")).contains("volumes are kept");
+        assertThat(host.expect(1, "restore db --to latest")).contains("volumes are kept");
         host.forbidden = "get pods";
         assertThat(host.expect(1, "restore db --snapshot a.db")).contains("if the members have volumes");
     }
@@ -537,17 +471,5 @@ class ChangeCommandTest {
     void anUnsetVariableOfAScriptDoesNotChooseTheNewestSnapshot() {
         assertThat(host.expect(2, "restore db -y --snapshot ")).contains("not the name of a snapshot");
         assertThat(host.created).isEmpty();
-    }
-
-    @Test
-    void theListingForAPlainRestoreIsToldWhichClusterGetsTheDataAndSinceWhenItExists() {
-        host.expect(0, "restore db --dry-run");
-
-        assertThat(host.created
-                        .get(0)
-                        .list("spec.template.spec.containers")
-                        .get(0)
-                        .texts("args"))
-                .contains("--own=db,12e4", "--created=2030-01-01T00:00:00Z");
     }
 }

@@ -102,7 +102,7 @@ class ContinuousBackupCommandsTest {
         };
         host.expect(130, "restore db -y --to 8");
         assertThat(host.expect(1, "restore db -y --to 9")).contains("another restore", "\"revision\":8");
-        assertThat(host.expect(1, "restore db -y")).contains("another restore");
+        assertThat(host.expect(1, "restore db -y --snapshot a.db")).contains("another restore");
         assertThat(host.expect(130, "restore db -y --to 8")).contains("already under way");
     }
 
@@ -122,8 +122,7 @@ class ContinuousBackupCommandsTest {
                 .contains("backup: steady", "snapshot: a.db\n");
 
         host.set("etcdbackups/nightly", "spec.encryption.secret", "others");
-        assertThat(host.expect(0, "restore db --dry-run"))
-                .contains("backup: steady", "snapshot: " + FakeHost.SNAPSHOT + "\n");
+        assertThat(host.expect(0, "snapshots")).containsPattern(FakeHost.SNAPSHOT + " .* steady\n");
     }
 
     @Test
@@ -140,16 +139,22 @@ class ContinuousBackupCommandsTest {
         assertThat(host.expect(0, "status")).contains("continuous up to revision 20, by steady\n");
     }
 
-    /** The listing of an earlier release has only the periods. */
     @ParameterizedTest
-    @ValueSource(strings = {"{laterChanges: true}", "{periods: [{clusterId: c, fromRevision: 7, toRevision: 9}]}"})
-    void aRestoreThatLeavesOutStoredChangesWarnsBeforeItAsks(String listing) {
-        host.log = Doc.parse(listing).with("snapshots", List.of(snapshot)).toString();
+    @CsvSource({"false, 11:55, latest, 1", "false, 11:45, latest, 0", "true, 11:55, latest, 0", "false, 11:55, 8, 0"})
+    void theStoreOfAStoppedUploaderIsNotChosenForLatestBesideANewerSnapshot(
+            boolean uploads, String snapshotAt, String target, int exitCode) {
+        host.report("etcdbackups/steady", "Continuous", uploads, "AnyReason", "");
+        host.set(
+                "etcdbackups/steady",
+                "status.continuous.periods",
+                List.of(Doc.parse("{until: '2030-12-24T11:50:00Z'}")));
+        host.add("etcdbackups/offsite", "{spec: {cluster: db, store: {path: c}}}");
+        host.set("etcdbackups/offsite", "status.lastVerified", "2030-12-24T" + snapshotAt + ":00Z");
+        String command = "restore db --dry-run --to " + target;
 
-        assertThat(host.expect(1, "restore db")).containsSubsequence("warning:", "--to latest", "Replaces:");
-        assertThat(host.keys("etcdrestores")).isEmpty();
-
-        assertThat(host.expect(0, "restore db -y --dry-run")).contains("warning:", "snapshot: " + FakeHost.SNAPSHOT);
+        assertThat(host.expect(exitCode, command))
+                .contains(exitCode == 0 ? "backup: steady" : "Name one with --backup");
+        assertThat(host.expect(0, command + " --backup offsite")).contains("backup: offsite");
     }
 
     @Test

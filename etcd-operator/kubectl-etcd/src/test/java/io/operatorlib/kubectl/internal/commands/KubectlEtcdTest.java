@@ -20,7 +20,7 @@ class KubectlEtcdTest {
                 "status X",
                 "backup X",
                 "snapshots X",
-                "restore X -y",
+                "restore X -y --to latest",
                 "undo X -y",
                 "recover X -y",
                 "restart X",
@@ -46,6 +46,7 @@ class KubectlEtcdTest {
     @ValueSource(
             strings = {
                 "restore -y",
+                "restore db -y",
                 "restart db -- --dry-run",
                 "restart db --timeout 0s",
                 "status -o wide",

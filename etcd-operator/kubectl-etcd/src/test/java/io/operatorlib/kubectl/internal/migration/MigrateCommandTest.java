@@ -201,6 +201,19 @@ class MigrateCommandTest {
         assertThat(host.expect(0, MIGRATE)).contains("renews the lease of /session");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --check"})
+    void leasesThatAreNotCheckedAreCounted(String option) {
+        if (!option.isEmpty()) {
+            assertThat(host.expect(0, MIGRATE)).doesNotContain("not checked");
+        }
+        for (long id = 1; id <= 23; id++) {
+            old.leases.put(id, 3600);
+        }
+
+        assertThat(host.expect(0, MIGRATE + option)).contains("3 of 23 leases are not checked");
+    }
+
     @Test
     void theCheckFailsWhileAClientRenewsALease() {
         host.expect(0, MIGRATE);

@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  *   <li>Otherwise the last state of the whole path wins.
  * </ol>
  *
- * <p><b>Guarantees.</b> If that state is unusable, the restore is refused. Only a cluster without data falls back to the last state of
- * the named backup, with a warning.
+ * <p><b>Guarantees.</b> If that state is unusable, the restore is refused. The refusal names the last state of the owner, for
+ * which the user can ask.
  */
 final class LatestChoice {
 
@@ -128,7 +128,7 @@ final class LatestChoice {
             return Choice.of(ofOwner.filter(point -> ownerStandsForItself() && !isOvertaken(point))
                     .orElseGet(() -> findLast(stored, request)));
         } catch (SnapshotException e) {
-            return fallBack(e);
+            throw explain(e);
         }
     }
 
@@ -144,7 +144,7 @@ final class LatestChoice {
                         && point.revision() >= failed.revision()
                         && !isSetBackAfter(point))
                 .map(Choice::of)
-                .orElseGet(() -> fallBack(cause));
+                .orElseThrow(() -> explain(cause));
     }
 
     /** Tells whether a failure may come from the files of another backup than the named one. */
@@ -153,25 +153,18 @@ final class LatestChoice {
                 && ofOwner.filter(this::isOvertaken).isPresent();
     }
 
-    private Choice fallBack(SnapshotException cause) {
+    private SnapshotException explain(SnapshotException cause) {
         if (!blamesAnotherBackup(cause)) {
-            throw cause;
+            return cause;
         }
         var earlier = ofOwner.orElseThrow();
         String owner = request.owner().orElseThrow();
-        if (request.mayFallBack() && ownerStandsForItself()) {
-            return Choice.of(earlier).withWarning(describeFallback(cause));
-        }
-        throw new SnapshotException(
+        return new SnapshotException(
                 cause.reason(),
                 "another backup in this path has later data than " + owner + ", but " + shorten(cause)
                         + ". For the last state of " + owner + ", set to: {revision: " + earlier.revision()
                         + "}",
                 cause);
-    }
-
-    static String describeFallback(SnapshotException cause) {
-        return "another backup in this path may have later data, which was left out: " + shorten(cause);
     }
 
     private static String shorten(SnapshotException cause) {

@@ -36,8 +36,8 @@ public final class Rebuild {
                         Boolean.TRUE.equals(source.optional())
                                 ? StateRequest.Relative.LATEST_OR_EMPTY
                                 : StateRequest.Relative.UNNAMED);
-        var request = new StateRequest(
-                state, Optional.ofNullable(source.snapshot()), Optional.empty(), List.of(), false, false);
+        var request =
+                new StateRequest(state, Optional.ofNullable(source.snapshot()), Optional.empty(), List.of(), false);
         try {
             return RestoreChoice.of(listNext(continuous), request, (_, _) -> {})
                     .filter(choice -> choice.revision() == NEXT_REVISION + (continuous ? 1 : 0))

@@ -8,7 +8,6 @@ import io.operatorlib.etcd.internal.snapshot.ObjectKeys;
 import io.operatorlib.etcd.internal.snapshot.Snapshot;
 import io.operatorlib.etcd.internal.snapshot.SnapshotException;
 import io.operatorlib.etcd.internal.snapshot.SnapshotException.Reason;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -26,22 +25,18 @@ import java.util.function.Supplier;
  *   <li>A named snapshot is the base. Changes are replayed on it only for a revision, a time or {@code LATEST}.
  *   <li>Without a readable snapshot, nothing is chosen. An unreadable snapshot is a refusal, and so are stored changes for
  *       {@code LATEST_OR_EMPTY}.
- *   <li>{@code NewestSnapshot} gets the {@link SnapshotChoice} among the snapshots that {@link #omitNeighbours} leaves.
  *   <li>A revision or a time gets the {@link PointChoice} among the owner's files, or among all if the owner lacks the target.
- *   <li>{@code UNNAMED} is refused if a backup of the candidates may have later changes. Otherwise it gets the newest candidate.
+ *   <li>{@code UNNAMED} is refused if a backup of the candidates may have later changes, or if they cannot be listed. Otherwise it gets the
+ *       {@link SnapshotChoice} among the candidates.
  *   <li>{@code LATEST} gets the {@link LatestChoice}.
- *   <li>{@code LATEST_OR_EMPTY} gets the same if changes may follow the newest candidate. Otherwise it gets the latest candidate.
+ *   <li>{@code LATEST_OR_EMPTY} gets the same if changes may follow the newest candidate, and is refused if they cannot be listed.
+ *       Otherwise it gets the latest candidate.
  * </ol>
  *
- * <p><b>Guarantees.</b> A request that names its state gets that state or is refused; only a cluster without data may get
- * an earlier state than the latest, with a warning. A request that names none gets the newest snapshot, with a warning if that leaves
- * out stored changes.
+ * <p><b>Guarantees.</b> A request that names its state gets that state or is refused. A request that names none gets the newest
+ * snapshot of the candidates, with a warning if that leaves out the changes of another owner.
  */
 public final class RestoreChoice {
-
-    /** Snapshots need only the permission to list their own folder. */
-    private static final String DENIED =
-            "these credentials may not list the changes of a continuous backup, so none were replayed";
 
     private final StoredChanges stored;
     private final StateRequest request;
@@ -103,50 +98,17 @@ public final class RestoreChoice {
                     case Relative.UNNAMED -> chooseUnnamed();
                     case Relative.LATEST -> new LatestChoice(stored, request).choose();
                     case Relative.LATEST_OR_EMPTY -> chooseForRebuild();
-                    case StateRequest.NewestSnapshot(var created) ->
-                        chooseNewest(created.map(this::omitNeighbours).orElse(stored.listing()));
                     case StateRequest.AtRevision _, StateRequest.AtTime _ -> Choice.of(findInAnyBackup());
                 });
-    }
-
-    /**
-     * Leaves out the snapshots of other etcd clusters that are behind a verified, newest snapshot of this one. A snapshot from before the
-     * EtcdCluster's creation stays: an empty cluster that has taken the place of a lost one is backed up too.
-     */
-    private Listing omitNeighbours(Instant created) {
-        var newest = stored.listing().snapshots().get(0).manifest();
-        if (!newest.verified() || !request.own().contains(newest.clusterId())) {
-            return stored.listing();
-        }
-        return stored.listing()
-                .filter(snapshot -> snapshot.manifest().clusterId().equals(newest.clusterId())
-                        || snapshot.manifest().time().isBefore(created)
-                        || snapshot.manifest().revision() > newest.revision());
     }
 
     private Choice chooseFrom(Snapshot named) {
         return switch (request.state()) {
             case StateRequest.AtRevision _, StateRequest.AtTime _ -> Choice.of(findTarget(stored.after(named)));
-            case Relative.LATEST -> chooseLatestFrom(named);
-            case Relative _, StateRequest.NewestSnapshot _ -> Choice.of(named);
+            case Relative.LATEST ->
+                Choice.of(new PointChoice(stored.after(named), request.own(), reader).chooseLatest(/* named= */ true));
+            case Relative _ -> Choice.of(named);
         };
-    }
-
-    /** A backup whose snapshots are gone does not block a cluster that has no data to lose. */
-    private Choice chooseLatestFrom(Snapshot named) {
-        try {
-            return chooseEnd(stored.after(named));
-        } catch (SnapshotException e) {
-            if (!request.mayFallBack()) {
-                throw e;
-            }
-            return chooseEnd(stored.limitTo(stored.listing()).after(named))
-                    .withWarning(LatestChoice.describeFallback(e));
-        }
-    }
-
-    private Choice chooseEnd(StoredChanges among) {
-        return Choice.of(new PointChoice(among, request.own(), reader).chooseLatest(/* named= */ true));
     }
 
     private void refuseEmptyStartBesideChanges() {
@@ -185,8 +147,7 @@ public final class RestoreChoice {
         return switch (request.state()) {
             case StateRequest.AtTime(var time) -> points.choose(time);
             case StateRequest.AtRevision(var revision) -> points.choose(revision);
-            case Relative _, StateRequest.NewestSnapshot _ ->
-                throw new IllegalStateException("neither a time nor a revision: " + request.state());
+            case Relative _ -> throw new IllegalStateException("neither a time nor a revision: " + request.state());
         };
     }
 
@@ -197,9 +158,8 @@ public final class RestoreChoice {
         if (relevant.mayContinue(candidates.snapshots().get(0))) {
             return new LatestChoice(stored, request).choose();
         }
-        var choice =
-                Choice.of(SnapshotChoice.ofLatest(candidates, request.own()).orElseThrow());
-        return relevant.denied().isEmpty() ? choice : choice.withWarning(DENIED);
+        relevant.requireComplete();
+        return Choice.of(SnapshotChoice.ofLatest(candidates, request.own()).orElseThrow());
     }
 
     /** A backup without a schedule has one snapshot, so its name stands for that state, whatever others have stored later. */
@@ -213,23 +173,19 @@ public final class RestoreChoice {
                 .orElse(stored.listing());
     }
 
-    private Choice chooseNewest(Listing candidates) {
-        return Choice.of(SnapshotChoice.of(candidates, request.own()).orElseThrow());
-    }
-
     private Choice chooseUnnamed() {
         var candidates = findCandidates();
         var newest = candidates.snapshots().get(0);
-        var ofCandidates = stored.limitTo(candidates);
-        if (ofCandidates.denied().isEmpty() && ofCandidates.mayContinue(newest)) {
+        var relevant = findRelevantChanges(candidates);
+        relevant.requireComplete();
+        if (stored.limitTo(candidates).mayContinue(newest)) {
             throw new SnapshotException(
                     Reason.SnapshotAmbiguous,
                     "the store has changes of a continuous backup, and the field to is missing or null."
                             + " Set to: {latest: true}, a time or a revision. For the newest snapshot without later changes,"
                             + " set snapshot: " + ObjectKeys.name(newest.key()));
         }
-        var choice = chooseNewest(candidates);
-        var relevant = findRelevantChanges(candidates);
+        var choice = Choice.of(SnapshotChoice.of(candidates, request.own()).orElseThrow());
         if (relevant.mayContinue(newest)) {
             long last = findLastChange();
             boolean reachable = stored.chains().stream().anyMatch(chain -> chain.contains(last));
@@ -240,6 +196,6 @@ public final class RestoreChoice {
                                     ? "; to get them, restore again with to: {revision: " + last + "}"
                                     : ", to which no snapshot leads"));
         }
-        return relevant.denied().isEmpty() ? choice : choice.withWarning(DENIED);
+        return choice;
     }
 }

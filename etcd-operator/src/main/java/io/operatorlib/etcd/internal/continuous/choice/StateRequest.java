@@ -13,15 +13,9 @@ import java.util.Optional;
  * @param owner the backup that the user has named, as it stands in manifests
  * @param own the UID and etcd's ID of the cluster that gets the data, as far as they are known
  * @param scheduled whether the owner has a schedule
- * @param mayFallBack whether the owner's last state may stand for a later one that is unusable. Only if no data is replaced
  */
 public record StateRequest(
-        State state,
-        Optional<String> snapshot,
-        Optional<String> owner,
-        List<String> own,
-        boolean scheduled,
-        boolean mayFallBack) {
+        State state, Optional<String> snapshot, Optional<String> owner, List<String> own, boolean scheduled) {
 
     /** What the fields {@code to} and {@code optional} say. */
     public sealed interface State {}
@@ -33,13 +27,6 @@ public record StateRequest(
         LATEST,
         LATEST_OR_EMPTY
     }
-
-    /**
-     * The newest snapshot without later changes, as {@code kubectl etcd restore} takes it if it has no options.
-     *
-     * @param created when the EtcdCluster that gets the data was created
-     */
-    public record NewestSnapshot(Optional<Instant> created) implements State {}
 
     /** The state after a revision. */
     public record AtRevision(long revision) implements State {}

@@ -96,10 +96,22 @@ public record StoredChanges(
                         || (segment.clusterId().equals(manifest.clusterId()) && segment.last() > manifest.revision()));
     }
 
-    /** Fails if some changes could not be listed. */
+    /** Fails if some changes could not be listed, because any snapshot may then be an older state. */
     void requireComplete() {
         if (!denied.isEmpty()) {
-            throw denied.values().iterator().next();
+            var denial = denied.values().iterator().next();
+            throw new SnapshotException(
+                    denial.reason(),
+                    "these credentials may not list " + ObjectKeys.locateChanges(cluster)
+                            + ", which may have later changes than the snapshots. Allow that"
+                            + listing.snapshots().stream()
+                                    .findFirst()
+                                    .map(newest ->
+                                            ", or, for a snapshot alone, remove to and optional, and set snapshot: "
+                                                    + ObjectKeys.name(newest.key()))
+                                    .orElse("")
+                            + ". " + denial.getMessage(),
+                    denial);
         }
     }
 

@@ -51,7 +51,8 @@ import org.jspecify.annotations.Nullable;
  *     the operator replaces no member
  * @param undoKeys for the snapshot of the present members, if the source has no keys
  * @param scheduled true if an earlier release has begun a restore that names only a {@code backup} with a schedule; otherwise null
- * @param replacesData true if a member has data, so that {@code latest} must not fall back to an earlier state; otherwise null
+ * @param replacesData true if an earlier release has begun the restore, and its image must not fall back from {@code latest} to an
+ *     earlier state; otherwise null
  */
 public record SeedRestore(
         String image,

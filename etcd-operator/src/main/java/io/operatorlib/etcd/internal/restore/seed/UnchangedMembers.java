@@ -11,11 +11,12 @@ import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 
 /**
- * Makes sure that no member which answers has a later revision than this one, right before a recovery replaces the cluster.
+ * Makes sure that no member which answers has got further than this revision and this index, right before a recovery replaces the cluster.
  *
  * @param clusterId that of the cluster which is replaced
+ * @param index of a committed entry in the log
  */
-public record UnchangedMembers(long clusterId, long revision) implements ExternalAction {
+public record UnchangedMembers(long clusterId, long revision, long index) implements ExternalAction {
     @Override
     public String toString() {
         return "UnchangedMembers[since " + revision + "]";
@@ -27,7 +28,7 @@ public record UnchangedMembers(long clusterId, long revision) implements Externa
         public void handle(UnchangedMembers act, Observed<ClusterSpec, ClusterStatus> seen, ActionContext context) {
             var inventory = MemberInventory.of(seen);
             if (inventory.client(etcd).survivors(act.clusterId(), inventory.endpoints()).stream()
-                    .anyMatch(member -> member.revision() > act.revision())) {
+                    .anyMatch(member -> member.revision() > act.revision() || member.index() > act.index())) {
                 throw new ActionRejectedException(
                         "PreconditionFailed", "the cluster has accepted writes since its data was copied");
             }

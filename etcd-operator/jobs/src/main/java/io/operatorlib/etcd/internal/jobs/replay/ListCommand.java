@@ -18,10 +18,7 @@ public final class ListCommand {
     private ListCommand() {}
 
     public static JsonObject run(Arguments arguments, Progress progress) {
-        var state = arguments
-                .find("--to")
-                .map(StateSearch::parseTarget)
-                .orElse(new StateRequest.NewestSnapshot(arguments.findTime("--created")));
+        var state = arguments.find("--to").map(StateSearch::parseTarget).orElse(StateRequest.Relative.UNNAMED);
         try (var store = arguments.target("--target").open(arguments.store(progress))) {
             var search = new StateSearch(arguments, progress, store, state, arguments.find("--snapshot"));
             var stored = search.list();
@@ -32,8 +29,6 @@ public final class ListCommand {
             var result = new JsonObject();
             result.add("snapshots", snapshots);
             result.add("periods", new Gson().toJsonTree(stored.periods()));
-            result.addProperty(
-                    "laterChanges", listing.snapshots().stream().limit(1).anyMatch(stored::mayContinue));
             result.add(
                     "choice",
                     preview(

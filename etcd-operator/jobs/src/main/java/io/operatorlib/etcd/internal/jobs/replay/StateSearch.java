@@ -48,12 +48,7 @@ final class StateSearch {
         this.progress = progress;
         this.store = store;
         this.request = new StateRequest(
-                state,
-                snapshot,
-                arguments.find("--owner"),
-                arguments.list("--own"),
-                arguments.has("--scheduled"),
-                !arguments.has("--no-fallback"));
+                state, snapshot, arguments.find("--owner"), arguments.list("--own"), arguments.has("--scheduled"));
     }
 
     static StateRequest.State parseTarget(String text) {
@@ -119,7 +114,7 @@ final class StateSearch {
             case StateRequest.AtTime(var time)
             when !time.isAfter(Instant.now().plus(UNTIL_CHANGE_IS_STORED)) ->
                 await(listed, segment -> !segment.until().isBefore(time), UNTIL_NEXT_SEGMENT);
-            case StateRequest.AtTime _, StateRequest.Relative _, StateRequest.NewestSnapshot _ -> listed;
+            case StateRequest.AtTime _, StateRequest.Relative _ -> listed;
         };
     }
 

@@ -247,18 +247,6 @@ final class ReplayCommandTest {
         assertThat(replay("latest", "--owner=shop/hourly").text("key")).endsWith("later.db");
     }
 
-    @Test
-    void aDamagedSnapshotOfAnotherBackupDoesNotBlockTheLatestStateOfTheNamedOne() throws IOException {
-        storeSegment("a-1-3-1000-3000");
-        storeSnapshot("later", "a", 4, true, "manual");
-        Files.writeString(store.resolve("shop/db/later.db"), "cut");
-
-        var restored = replay("latest", "--owner=shop/hourly");
-
-        assertThat(restored.text("warning")).contains("another backup", "later.db has 3 bytes");
-        assertThat(readKeys()).containsExactly("k2", "k3");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"", " --no-fallback"})
     void theUploaderOfAnotherClusterDoesNotBlockTheLatestStateOfTheNamedBackup(String option) throws IOException {
@@ -351,11 +339,11 @@ final class ReplayCommandTest {
     void theListingTellsWhetherARestoreMustNameItsState() throws IOException {
         String[] list = {"list", "--target=file://" + store, "--cluster=shop/db"};
         storeSegment("a-1-3-1000-3000");
-        assertThat(Run.snapshot(list).text("laterChanges")).isEqualTo("true");
+        assertThat(Run.snapshot(list).result().get("choice").toString()).contains("SnapshotAmbiguous");
         assertThat(fetch().reason()).isEqualTo("SnapshotAmbiguous");
 
         storeSnapshot("later", "a", 9000, true, "hourly");
-        assertThat(Run.snapshot(list).text("laterChanges")).isEqualTo("false");
+        assertThat(Run.snapshot(list).result().get("choice").toString()).contains("later.db");
         assertThat(fetch().number("revision")).isEqualTo(9000);
     }
 
@@ -387,12 +375,12 @@ final class ReplayCommandTest {
     }
 
     @Test
-    void aClusterWithDataGetsNoEarlierStateIfTheLatestIsDamaged() throws IOException {
+    void noEarlierStateIsRestoredIfTheLatestIsDamaged() throws IOException {
         storeSegment("a-1-3-1000-3000");
         storeSnapshot("later", "a", 4, true, "manual");
         Files.writeString(store.resolve("shop/db/later.db"), "cut");
 
-        var refused = replay("latest", "--owner=shop/hourly", "--no-fallback");
+        var refused = replay("latest", "--owner=shop/hourly");
 
         assertThat(refused.text("message")).contains("later.db has 3 bytes").endsWith("to: {revision: 3}");
         assertThat(output).isEmptyDirectory();
@@ -439,35 +427,9 @@ final class ReplayCommandTest {
         storeSnapshot("empty", "b", 1, true, "nightly", Instant.ofEpochSecond(900));
 
         for (String owner : List.of("--owner=shop/nightly", "--owner=shop/hourly")) {
-            assertThat(replay("latest", owner, "--own=b", "--no-fallback").text("message"))
-                    .contains("different etcd clusters", "a.db");
+            assertThat(replay("latest", owner, "--own=b").text("message")).contains("different etcd clusters", "a.db");
         }
         assertThat(replay("3", "--owner=shop/hourly", "--own=b").exitCode()).isZero();
-    }
-
-    @Test
-    void theNewestSnapshotIsChosenBesideANeighbourButNotBesideAPredecessor() throws IOException {
-        storeSnapshot("neighbour", "b", 5, true, "hourly");
-        storeSnapshot("newest", "c", 9, true, "hourly");
-
-        assertThat(previewNewest("c", 1)).contains("\"snapshot\":\"newest.db\"");
-        assertThat(previewNewest("c", 2)).contains("different etcd clusters");
-        assertThat(previewNewest("b", 1)).contains("different etcd clusters");
-
-        storeSnapshot("neighbour", "b", 10, true, "hourly", Instant.ofEpochSecond(5));
-        assertThat(previewNewest("c", 1)).contains("different etcd clusters");
-    }
-
-    private String previewNewest(String clusterId, int createdSecond) {
-        return Run.snapshot(
-                        "list",
-                        "--target=file://" + store,
-                        "--cluster=shop/db",
-                        "--own=" + clusterId,
-                        "--created=" + Instant.ofEpochSecond(createdSecond))
-                .result()
-                .get("choice")
-                .toString();
     }
 
     @Test
@@ -478,9 +440,8 @@ final class ReplayCommandTest {
 
         assertThat(fetch("--or-empty").number("revision")).isEqualTo(3);
         assertThat(replay("latest").number("revision")).isEqualTo(3);
-        assertThat(replay("latest", "--owner=shop/hourly", "--no-fallback").number("revision"))
-                .isEqualTo(3);
-        assertThat(replay("latest", "--own=b", "--no-fallback").reason()).isEqualTo("TargetUnavailable");
+        assertThat(replay("latest", "--owner=shop/hourly").number("revision")).isEqualTo(3);
+        assertThat(replay("latest", "--own=b").reason()).isEqualTo("TargetUnavailable");
     }
 
     @Test
@@ -489,18 +450,19 @@ final class ReplayCommandTest {
         moveTo("other", storeSegment("b-5-9-5000-900000"));
 
         assertThat(fetch("--or-empty").reason()).isEqualTo("TargetUnavailable");
-        assertThat(replay("latest", "--own=a", "--no-fallback").number("revision"))
-                .isEqualTo(3);
+        assertThat(replay("latest", "--own=a").number("revision")).isEqualTo(3);
     }
 
     @Test
-    void orphanedChangesAfterAGapBlockTheReplayOfANamedSnapshotOnlyIfItReplacesData() throws IOException {
+    void orphanedChangesAfterAGapBlockTheLatestStateAfterANamedSnapshot() throws IOException {
         String named = "--from=file://" + store + "/shop/db/a.db";
         storeSegment("a-1-3-1000-3000");
         moveTo("former", storeSegment("a-5-9-5000-9000"));
 
-        assertThat(replay("latest", named, "--no-fallback").reason()).isEqualTo("TargetUnavailable");
-        assertThat(replay("latest", named).text("warning")).contains("left out", "changes/former");
+        assertThat(replay("latest", named).text("message"))
+                .contains("changes/former", "The last revision that can be restored is 3");
+        assertThat(output).isEmptyDirectory();
+        assertThat(replay("3", named).exitCode()).isZero();
         assertThat(readKeys()).containsExactly("k2", "k3");
 
         storeSegment("a-5-9-5000-9000");

@@ -43,22 +43,16 @@ final class RestoreChoicePropertyTest {
             boolean usable = model.isUsableFor(backup);
             boolean timed = model.changes().stream().anyMatch(any -> any.after() <= revision && revision < any.last());
 
-            assertExact(model, replay(files, backup, "latest", false), model.latest(), usable);
-            assertExact(model, replay(files, backup, "" + revision, false), revision, usable);
+            assertExact(model, replay(files, backup, "latest"), model.latest(), usable);
+            assertExact(model, replay(files, backup, "" + revision), revision, usable);
             assertExact(
                     model,
                     replay(
                             files,
                             backup,
-                            ModelFiles.timeOf(revision).plusSeconds(1).toString(),
-                            false),
+                            ModelFiles.timeOf(revision).plusSeconds(1).toString()),
                     revision,
                     usable && timed);
-
-            var withoutData = replay(files, backup, "latest", true);
-            if (withoutData.exitCode() == 0 && withoutData.number("revision") != model.latest()) {
-                assertThat(withoutData.text("warning")).contains("later data");
-            }
 
             var rebuilt = restore(files, backup, "fetch", List.of("--or-file", "--or-empty"));
             if (model.latest() == 0) {
@@ -112,8 +106,8 @@ final class RestoreChoicePropertyTest {
     }
 
     /** Also compares the result with the listing that the kubectl plugin shows before it. */
-    private Run replay(ModelFiles files, int backup, String to, boolean mayFallBack) throws IOException {
-        var options = List.of("--to=" + to, "--owner=shop/" + backup, "--no-fallback=" + !mayFallBack);
+    private Run replay(ModelFiles files, int backup, String to) throws IOException {
+        var options = List.of("--to=" + to, "--owner=shop/" + backup);
         var preview = run(files, backup, List.of("list", "--target=" + files.url()), options)
                 .result()
                 .getAsJsonObject("choice");

@@ -53,8 +53,8 @@ final class SlowStoreReplayTest {
             storeSegment(after);
         }
         var stored = ChangeListing.read(store, "shop/db", new Catalog(store, "shop/db").list());
-        var latest = new StateRequest(
-                StateRequest.Relative.LATEST, Optional.empty(), Optional.empty(), List.of(), false, false);
+        var latest =
+                new StateRequest(StateRequest.Relative.LATEST, Optional.empty(), Optional.empty(), List.of(), false);
         var point = RestoreChoice.of(stored, latest, (_, _) -> {})
                 .orElseThrow()
                 .replay()

@@ -54,15 +54,17 @@ final class StoreFaultsIT {
     }
 
     @Test
-    void credentialsThatMayListOnlySnapshotsGetTheNewestWithAWarning() throws IOException {
+    void credentialsThatMayNotListChangesGetOnlyANamedSnapshot() throws IOException {
         try (var job = new StoreJob(stores, Kind.S3)) {
             var saved = job.save();
             job.front.answer(call -> call.target().contains("changes"), job.error(403, "AccessDenied"));
 
-            var fetched = job.run("fetch");
+            var refused = job.run("fetch", "--or-empty");
 
-            assertThat(fetched.number("revision")).isEqualTo(saved.number("revision"));
-            assertThat(fetched.text("warning")).contains("may not list the changes");
+            assertThat(refused.reason()).isEqualTo("AccessDenied");
+            assertThat(refused.text("message")).contains("may not list", "set snapshot: ");
+            assertThat(job.run("fetch", "--from=" + saved.text("url")).number("revision"))
+                    .isEqualTo(saved.number("revision"));
         }
     }
 

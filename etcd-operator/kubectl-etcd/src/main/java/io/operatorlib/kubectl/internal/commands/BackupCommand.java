@@ -8,7 +8,6 @@ import io.operatorlib.kubectl.internal.io.Doc;
 import io.operatorlib.kubectl.internal.io.Failure;
 import io.operatorlib.kubectl.internal.io.Kubectl;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -33,17 +32,20 @@ final class BackupCommand extends ChangeCommand {
     int run(Kubectl kubectl, Doc cluster) {
         var store = Store.single(Store.find(kubectl, cluster, backup));
         var original = store.backup();
+        var annotations = original.at("metadata.annotations").only(Store.KEPT_ENCRYPTION);
         var manifest = Resources.manifest(
                 "EtcdBackup",
                 cluster,
                 Resources.newName(cluster, "manual", host.now()),
                 original.at("spec").without("schedule"));
         if (dryRun) {
-            return printManifest(manifest);
+            return printManifest(
+                    annotations.fields().isEmpty() ? manifest : manifest.with("metadata.annotations", annotations));
         }
         requireOperator(kubectl);
         var written = submit(
-                () -> kubectl.create(manifest.with("metadata.annotations", Map.of(Store.COPY_OF, original.name()))),
+                () -> kubectl.create(
+                        manifest.with("metadata.annotations", annotations.withField(Store.COPY_OF, original.name()))),
                 "The backup goes on.\n  Follow it: " + kubectl.suggest("get", "etcdbackup", manifest.name(), "--watch")
                         + "\n  Cancel it: " + kubectl.suggest("delete", "etcdbackup", manifest.name()));
         terminal.tell("Created the EtcdBackup " + written.name() + " with the settings of " + original.name() + ".");

@@ -30,6 +30,9 @@ record Store(List<Doc> backups) {
     /** On a copy of an EtcdBackup: the name of the original. */
     static final String COPY_OF = Resources.GROUP + "/copy-of";
 
+    /** On an EtcdBackup: the encryption that applies if its spec omits it. */
+    static final String KEPT_ENCRYPTION = Resources.GROUP + "/kept-encryption";
+
     private static final String CONTAINER = "snapshot";
 
     /** A listing reads one small manifest for each snapshot. */
@@ -53,7 +56,7 @@ record Store(List<Doc> backups) {
                 .sorted(Comparator.comparing((Doc any) -> !any.name().equals(chosen))
                         .thenComparing(any -> !originalOf(any).isEmpty())
                         // it reads plain snapshots too, and its copy stores nothing in plain text
-                        .thenComparing(any -> !any.has("spec.encryption"))
+                        .thenComparing(any -> !isEncrypted(any))
                         .thenComparing(any -> !any.has("spec.schedule")))
                 .collect(Collectors.groupingBy(
                         any -> any.at("spec").only("store", "volume"), LinkedHashMap::new, Collectors.toList()))
@@ -68,6 +71,14 @@ record Store(List<Doc> backups) {
             throw new Failure(cluster.name() + " has no EtcdBackup " + chosen + ". It has: " + Resources.names(all));
         }
         return stores;
+    }
+
+    private static boolean isEncrypted(Doc backup) {
+        return backup.has("spec.encryption")
+                || Doc.parse(backup.at("metadata.annotations")
+                                .field(KEPT_ENCRYPTION)
+                                .text())
+                        .has("secret");
     }
 
     /** Only a copy still has these settings: its original was edited. */

@@ -25,6 +25,27 @@ class ContinuousBackupCommandsTest {
         host.store(snapshot);
     }
 
+    @Test
+    void aSnapshotOnDemandHasTheEncryptionThatARevertedBackupKeeps() {
+        String kept = "{\"secret\":\"keys\"}";
+        host.set(
+                "etcdbackups/steady",
+                "spec",
+                host.get("etcdbackups/steady").at("spec").without("encryption"));
+        host.set("etcdbackups/steady", "metadata.annotations", Doc.NONE.withField(Store.KEPT_ENCRYPTION, kept));
+        assertThat(host.expect(0, "backup db --dry-run")).contains(Store.KEPT_ENCRYPTION, kept);
+
+        host.onSleep = () -> {
+            throw new Interruption();
+        };
+        host.expect(130, "backup db");
+        assertThat(host.keys("etcdbackups"))
+                .map(key -> host.get(key).at("metadata.annotations"))
+                .filteredOn(annotations -> annotations.field(Store.COPY_OF).exists())
+                .map(annotations -> annotations.field(Store.KEPT_ENCRYPTION).text())
+                .containsExactly(kept);
+    }
+
     private void answer(String reason) {
         host.onSleep = () -> host.keys("etcdrestores").forEach(key -> {
             host.report(key, "Ready", reason.equals("Restored"), reason, "the operator's words");

@@ -91,6 +91,9 @@ public final class ControllerOptions {
      * <p>It still makes two corrections. An unchanged condition keeps its stored {@code lastTransitionTime}, and {@code Ready=True}
      * becomes {@code Unknown} if a step fails, or the plan stops to wait.
      *
+     * <p>Without a condition {@code Ready}, nothing would tell a reader that a step has failed. So the stored status then stays, unless the
+     * reconciler has read the failure from {@link Observed#lastOutcome}, and can report it.
+     *
      * <p>If such an API lacks this option, one of three things happens:
      *
      * <ul>

@@ -66,7 +66,10 @@ public final class Observed<S, T> {
     private final boolean
             restMissing; // what was not given is missing, rather than a mistake of the controller's wiring
 
-    /** The unknown states that were read, and {@code Resource} for an absent status. The engine prunes nothing, and ends no cleanup, by a plan that depends on one of them. */
+    /**
+     * The unknown states that were read, and {@code Resource} for an absent status. The engine prunes nothing, and ends no cleanup, by a plan that depends on one of them.
+     * It also has {@code Outcome} if the failure of the last plan was read.
+     */
     private final Set<Class<?>> unknownReads;
 
     private Observed(Builder<S, T> builder) {
@@ -395,8 +398,11 @@ public final class Observed<S, T> {
         return lookedUp.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    /** The outcome of the last plan for this resource. */
+    /** The outcome of the last plan for this resource. A {@linkplain ControllerOptions#plainStatus plain status} can report a failure with it. */
     public Outcome lastOutcome() {
+        if (lastOutcome instanceof Outcome.Failed failed && !failed.waiting()) {
+            unknownReads.add(Outcome.class);
+        }
         return lastOutcome;
     }
 

@@ -29,7 +29,7 @@ public final class ValueInternals {
         return plan.replace(status, steps);
     }
 
-    /** The unknown external states that were read from an observation since the last call, and {@code Resource} for an absent status. */
+    /** The unknown external states that were read from an observation since the last call, {@code Resource} for an absent status, and {@code Outcome} for a failure. */
     public static Set<Class<?>> takeUnknownReads(Observed<?, ?> seen) {
         return seen.takeUnknownReads();
     }

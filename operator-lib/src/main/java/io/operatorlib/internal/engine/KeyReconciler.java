@@ -191,7 +191,7 @@ final class KeyReconciler<S, T> {
             if (executed.result().end() instanceof End.Stale) {
                 return executed.result();
             }
-            ReconcileResult result = writeStatusAndEvents(attempt, from, plan, executed);
+            ReconcileResult result = writeStatusAndEvents(attempt, from, planned, executed);
             noteIfConverged(from, result);
             return result;
         } catch (EndedEarly e) {
@@ -386,8 +386,12 @@ final class KeyReconciler<S, T> {
         }
     }
 
-    /** A plan as the executor carries it out. */
-    private record Planned<T>(Plan<T> plan, Optional<MissingInput> missingInput) {}
+    /**
+     * A plan as the executor carries it out.
+     *
+     * @param knowsFailure whether the author's function has read that the last plan has failed
+     */
+    private record Planned<T>(Plan<T> plan, Optional<MissingInput> missingInput, boolean knowsFailure) {}
 
     /** Calls the author's function. */
     private Planned<T> callForPlan(ReconcileAttempt attempt, Snapshot<S, T> from, Reconciler<S, T> function)
@@ -420,7 +424,10 @@ final class KeyReconciler<S, T> {
                     Failure.of(
                             StepName.PLAN, Outcome.Cause.RECONCILER_FAILED, "NoPlan", "the reconciler returned null")));
         }
-        return new Planned<>(workloads.report(from.key(), plan), findMissingInput(from, unknownReads));
+        return new Planned<>(
+                workloads.report(from.key(), plan),
+                findMissingInput(from, unknownReads),
+                unknownReads.contains(Outcome.class));
     }
 
     private Optional<MissingInput> findMissingInput(Snapshot<S, T> from, Set<Class<?>> unknownReads) {
@@ -447,7 +454,8 @@ final class KeyReconciler<S, T> {
     }
 
     private ReconcileResult writeStatusAndEvents(
-            ReconcileAttempt attempt, Snapshot<S, T> from, Plan<T> plan, PlanExecutor.Executed ended) {
+            ReconcileAttempt attempt, Snapshot<S, T> from, Planned<T> planned, PlanExecutor.Executed ended) {
+        Plan<T> plan = planned.plan();
         ReconcileResult executed = ended.result();
         Instant now = scheduler.now();
         // a plan that waits is reported like one that has failed, but the awaited change takes the place of a retry
@@ -465,7 +473,7 @@ final class KeyReconciler<S, T> {
                 : state.outcomes.done(from.key());
         var written = ended.gone()
                 ? StatusWriter.Written.of(executed)
-                : status.write(attempt, from, plan, ended.withheld(), outcome, executed);
+                : status.write(attempt, from, plan, ended.withheld(), planned.knowsFailure(), outcome, executed);
         if (attempt.mayWrite()) {
             var events = new ArrayList<>(plan.events());
             events.removeAll(ended.withheld());

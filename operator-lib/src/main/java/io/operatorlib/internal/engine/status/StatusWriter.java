@@ -47,7 +47,11 @@ import org.slf4j.Logger;
  *
  * <p><b>Guarantees.</b> The request names the version into which the report was merged, so nothing that another client writes
  * meanwhile is lost. Where several controllers reconcile one resource, the success of one does not hide the failure of
- * another in their common condition {@code Reconciled}.
+ * another in their common condition {@code Reconciled}. The status of a plan with a failed step is stored only where a reader can see that
+ * failure.
+ *
+ * <p><b>Limits.</b> The status of a built-in kind is always stored, because Kubernetes defines it as what was observed: a ReplicaSet
+ * counts its pods also while a quota refuses another one.
  */
 public final class StatusWriter<S, T> {
     /** The effect that a status write is in a result. */
@@ -135,6 +139,7 @@ public final class StatusWriter<S, T> {
      * its condition {@code Reconciled} tells why.
      *
      * @param withheld the plan's conditions that stay as they are stored, because a step before them has failed
+     * @param knowsFailure whether the reconciler has read that the last plan has failed
      * @param result the result of carrying out the plan
      */
     public Written write(
@@ -142,6 +147,7 @@ public final class StatusWriter<S, T> {
             Snapshot<S, T> from,
             Plan<T> plan,
             Set<Object> withheld,
+            boolean knowsFailure,
             Outcome outcome,
             ReconcileResult result) {
         attempt.begin(STEP);
@@ -161,7 +167,13 @@ public final class StatusWriter<S, T> {
             if (silent && (!form.isOpen() || !hasNews)) {
                 return new Written(adopted ? result.withEffect(STATUS) : result, Optional.empty(), failed);
             }
-            Stored stored = store(attempt, from.object(), outcome, plan, withheld, pending);
+            boolean wouldLookDone = custom
+                    && result.end() instanceof End.Failed
+                    && !knowsFailure
+                    && !isHarmless(outcome)
+                    && !canShowFailure(from.object(), plan);
+            Plan<T> reported = wouldLookDone ? ValueInternals.replace(plan, null, List.of()) : plan;
+            Stored stored = store(attempt, from.object(), outcome, reported, withheld, pending);
             boolean changed = adopted || stored.changed();
             ReconcileResult next = requeueForNewOutcome(from, outcome, result);
             return new Written(changed ? next.withEffect(STATUS) : next, Optional.empty(), stored.hides(outcome));
@@ -181,6 +193,24 @@ public final class StatusWriter<S, T> {
             scheduler.caught("the status of " + attempt.key(), e);
             return refused(attempt, from, outcome, result, Failure.of(STEP, e));
         }
+    }
+
+    /**
+     * Tells whether the library has a condition in which to show a failed step. An open status has {@code Reconciled}, unless the CRD has
+     * dropped the conditions from our last write. Any other needs a {@code Ready}, in the plan or stored.
+     */
+    private boolean canShowFailure(JsonObject object, Plan<T> plan) {
+        JsonObject stored = Json.object(object, "status");
+        if (form.isOpen()) {
+            var owners = StatusOwners.of(object, this::isOwn, custom);
+            return stored.has("conditions") || stored.keySet().stream().noneMatch(owners::wrote);
+        }
+        return StatusDocument.condition(stored, Condition.READY).isPresent()
+                || plan.conditions().stream()
+                        .anyMatch(condition -> condition.type().equals(Condition.READY))
+                || (plan.status() != null
+                        && StatusDocument.condition(codec.encodeObject(plan.status()), Condition.READY)
+                                .isPresent());
     }
 
     /** Tells whether Flux and Helm would wait for a resource whose plan, which reports nothing, has been carried out. */

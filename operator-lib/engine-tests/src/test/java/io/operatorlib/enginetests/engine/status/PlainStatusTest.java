@@ -19,11 +19,13 @@ import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The status of APIs that have their own conditions, or none. */
@@ -45,6 +47,8 @@ class PlainStatusTest {
     record TopicSpec(int partitions) {}
 
     record TopicStatus(long observedGeneration, List<Map<String, String>> conditions) {}
+
+    record Size(int size) {}
 
     record CreateTopic() implements ExternalAction {}
 
@@ -172,6 +176,50 @@ class PlainStatusTest {
                 () -> Json.text(condition(0), "status").equals("True"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"declared, false", "declared, true", "refused, false", "dropped, false"})
+    void aStatusWithoutAPlaceForTheFailureDoesNotShowAnEditThatHasFailed(String reconciled, boolean readsOutcome) {
+        String size = "'properties': {'size': {'type': 'integer'}";
+        String schema = switch (reconciled) {
+            case "declared" -> OPEN;
+            case "refused" ->
+                size + ", 'conditions': {'type': 'array', 'items': {'type': 'object', 'required': ['by'],"
+                        + " 'properties': {'by': {'type': 'string'}}}}}";
+            default -> size + "}";
+        };
+        var kind = Kind.of("example.com", "v1", "Topic", TopicSpec.class, Size.class);
+        var shown = new ArrayList<Integer>();
+        createTopic(schema);
+        var operator = Operator.named("topics")
+                .controller(handleCreation(Controller.of(kind)).reconcile(seen -> {
+                    seen.status().ifPresent(status -> shown.add(status.size()));
+                    boolean failed = readsOutcome && seen.lastOutcome() instanceof Outcome.Failed;
+                    var plan = Plan.of(new Size(failed ? -1 : seen.spec().partitions()));
+                    return seen.spec().partitions() == 1 ? plan : plan.run(new CreateTopic());
+                }));
+        var options = ControllerOptions.of(kind);
+        cluster.operator(ports -> operator.options(reconciled.equals("declared") ? options.plainStatus() : options)
+                .start(ports.environment()));
+        sim.pass(MINUTE);
+
+        brokerIsDown = true;
+        cluster.edit(TOPIC, "a", _ -> new TopicSpec(5));
+        sim.pass(MINUTE);
+        assertThat(Json.number(0, status(), "size")).isEqualTo(readsOutcome ? -1 : 1);
+        assertThat(shown).isNotEmpty().doesNotContain(5);
+        assertThat(events()).contains("the broker is down");
+
+        brokerIsDown = false;
+        sim.eventually(MINUTE.multipliedBy(5), "the new size", () -> Json.number(0, status(), "size") == 5);
+    }
+
+    @Test
+    void aPlanThatWaitsStoresItsStatus() {
+        start(OPEN, true, _ -> Plan.of(new TopicStatus(7, List.of())).waitUntil(false, "the backup has ended"));
+
+        assertThat(Json.number(0, status(), "observedGeneration")).isEqualTo(7);
+    }
+
     @Test
     void aWaitingPlanRewritesReadyOnlyIfMoreThanItsTimesChange() {
         start(OPEN, true, seen -> {
@@ -228,7 +276,7 @@ class PlainStatusTest {
         });
     }
 
-    private void startWithoutTimer(String schema, boolean plain, Reconciler<TopicSpec, TopicStatus> reconciler) {
+    private void createTopic(String schema) {
         cluster.create(Json.parse("""
                 {'apiVersion': 'apiextensions.k8s.io/v1', 'kind': 'CustomResourceDefinition', 'metadata': {'name': 'topics.example.com'},
                  'spec': {'group': 'example.com', 'scope': 'Namespaced', 'names': {'kind': 'Topic', 'plural': 'topics'},
@@ -236,14 +284,20 @@ class PlainStatusTest {
                    'schema': {'openAPIV3Schema': {'type': 'object', 'properties': {
                     'spec': {'type': 'object', %s}, 'status': {'type': 'object', %s}}}}}]}}""".formatted(OPEN, schema)));
         cluster.create(TOPIC, "a", new TopicSpec(1));
+    }
+
+    private <S, T> Controller<S, T> handleCreation(Controller<S, T> controller) {
+        return controller.handles(CreateTopic.class, (_, _, _) -> {
+            if (brokerIsDown) {
+                throw new IOException("the broker is down");
+            }
+        });
+    }
+
+    private void startWithoutTimer(String schema, boolean plain, Reconciler<TopicSpec, TopicStatus> reconciler) {
+        createTopic(schema);
         var operator = Operator.named("topics")
-                .controller(Controller.of(TOPIC)
-                        .handles(CreateTopic.class, (_, _, _) -> {
-                            if (brokerIsDown) {
-                                throw new IOException("the broker is down");
-                            }
-                        })
-                        .reconcile(reconciler));
+                .controller(handleCreation(Controller.of(TOPIC)).reconcile(reconciler));
         cluster.operator(ports -> (plain ? withPlainStatus(operator) : operator).start(ports.environment()));
         sim.pass(MINUTE);
     }

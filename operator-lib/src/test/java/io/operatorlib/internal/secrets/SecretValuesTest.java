@@ -29,6 +29,9 @@ class SecretValuesTest {
             DB_HOST    | db.example.com                 | db.example.com is down        | db.example.com is down
             dbUser     | shop-admin                     | shop-admin                    | shop-admin
             superuser  | correct-horse                  | xcorrect-horsex               | x***x
+            KEYCLOAK_ADMIN | admin | admin is unknown | admin is unknown
+            apiKey     | admin | admin is unknown | *** is unknown
+            ENVIRONMENT | production | not in production | not in production
             sslmode    | require                        | require                       | require
             endpoint   | https://me:hunter2@db          | at https://me:hunter2@db      | at ***
             endpoint   | https://db:9000                | at https://db:9000            | at https://db:9000
@@ -89,5 +92,52 @@ class SecretValuesTest {
         var secret = Json.parse("{\"stringData\": {\"a\": \"first-shared\", \"b\": \"shared-second\"}}");
 
         assertThat(SecretValues.of(secret).conceal("(first-shared-second)")).isEqualTo("(***)");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            url      | https://me:q7Rw2LxZ9vKd4TnB/m3@db:9200     | bad port "q7Rw2LxZ9vKd4TnB" | bad port "***"
+            url      | https://me:Winter27#x@db:9200              | bad port "Winter27"         | bad port "***"
+            url      | https://me:a@q7Rw2LxZ9vKd4TnB@db           | no host q7Rw2LxZ9vKd4TnB@db | no host ***@db
+            dsn      | me:q7Rw2LxZ9vKd4TnB)m3@tcp(db)/shop        | at q7Rw2LxZ9vKd4TnB)        | at ***
+            password | correct horse battery staple               | near "se battery sta"       | near "***"
+            app.yaml | 'port: 5432\nauth: q7Rw2LxZ9vKd4TnB{m3\n' | in w2LxZ9vKd4TnB{           | in ***
+            """)
+    void aPartOfAValueIsConcealedWhereverAParserCutsIt(String key, String value, String message, String shown) {
+        assertThat(of(key, value).conceal(message)).isEqualTo(shown);
+    }
+
+    @Test
+    void eachRunOfTwelveCharactersIsConcealedAndNoShorterOne() {
+        String token = "q7Rw2LxZ9vKd4TnB8sYhJm3AAAAAAAAAAAAAAAAAAAAfP5cVu6";
+        SecretValues values = of("token", token);
+        for (int start = 0; start < token.length(); start++) {
+            for (int end = start + 1; end <= token.length(); end++) {
+                String part = token.substring(start, end);
+                String shown = part.length() < 12 ? part : "***";
+
+                assertThat(values.conceal(part)).isEqualTo(shown);
+                assertThat(values.conceal("at <" + part + ">")).isEqualTo("at <" + shown + ">");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            https://me:hunter2@search.example.com:9200            | cannot reach search.example.com:9200
+            postgres://me:hunter2@postgres-primary:5432/shop      | postgres-primary:5432 refuses
+            jdbc:postgresql://postgres-primary/shop?password=1234 | no driver for jdbc:postgresql://postgres-primary
+            me:hunter2@tcp(db.shop.svc.cluster.local)/shop        | unknown host db.shop.svc.cluster.local
+            {"auths":{"registry.example.com":{"auth":"bWU6eA"}}}  | cannot pull registry.example.com/shop
+            'scrape_interval: 30s\nlog: connection refused\n'     | scrape_interval: connection refused
+            """)
+    void theHostsAndTheWordsOfAValueStayReadable(String value, String message) {
+        assertThat(of("settings", value).conceal(message)).isEqualTo(message);
+    }
+
+    @Test
+    void aPartThatAProjectionKeepsIsFound() {
+        assertThat(of("token", "q7Rw2LxZ9vKd4TnB.8sYhJm3").findIn("{\"id\":\"q7Rw2LxZ9vKd4TnB\"}"))
+                .containsExactly("q7Rw2LxZ9vKd4TnB");
     }
 }

@@ -113,6 +113,7 @@ public final class Observer<S, T> {
             JsonObject object = stored.json();
             var children = new ArrayList<Children<?>>();
             SeenSecrets values = secretsSeenBy(key);
+            values.beginReconcile();
             var seen = buildObservation(stored, () -> object, lastOutcome, states, children::add, values);
             Gaps missing = addUnreadableStatuses(gaps, seen.build(), object);
             missing.all().forEach(seen::unknown);
@@ -343,7 +344,12 @@ public final class Observer<S, T> {
                 .lastOutcome(lastOutcome)
                 .now(scheduler.now())
                 .nonce(scheduler.random().nextLong());
-        controller.owned().forEach(selection -> addOwned(builder, selection, stored, whole, values));
+        var names = new ArrayList<String>(0);
+        for (Selection<?, ?> selection : controller.owned()) {
+            addOwned(builder, selection, stored, whole, values)
+                    .forEach(child -> names.add(child.key().name()));
+        }
+        values.spareOwned(names);
         watched.forEach(objects -> addWatched(builder, objects, resource, stored, values));
         controller
                 .polls()
@@ -351,7 +357,8 @@ public final class Observer<S, T> {
         return builder;
     }
 
-    private <C extends KubernetesObject, V> void addOwned(
+    /** Adds the children of one selection, and returns them. */
+    private <C extends KubernetesObject, V> List<StoredObject> addOwned(
             Observed.Builder<S, T> builder,
             Selection<C, V> selection,
             StoredObject owner,
@@ -385,6 +392,7 @@ public final class Observer<S, T> {
                                 selection.seenAs(),
                                 WatchSelector.isWhole(selection) ? children : List.copyOf(children)));
         noteServed(builder, selection, owner);
+        return stored;
     }
 
     private static void decodeAll(Children<?> children) {

@@ -44,12 +44,13 @@ public final class ReferencedObjects {
         var failure = new AtomicReference<>(Cause.Type.SOURCE_FAILED); // what an exception means after the last request
         ResourceKey resource = seen.resource().key();
         Set<ResourceKey> asked = ConcurrentHashMap.newKeySet();
+        secrets.beginRound(reads.function());
         try {
             return Polled.answer(reads.function().read(seen, name -> {
                 ResourceKey key = objects.key(resource, name);
                 asked.add(key);
                 Optional<JsonObject> found = find(() -> objects.find(resource, key), failure);
-                found.ifPresent(json -> secrets.add(reads.kind(), key, json));
+                found.ifPresent(json -> secrets.add(reads.function(), reads.kind(), key, json));
                 return found.map(json -> ObjectCodec.decode(codec, reads.selection(), json));
             }));
         } catch (InterruptedException e) {

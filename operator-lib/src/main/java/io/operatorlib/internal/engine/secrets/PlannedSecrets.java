@@ -10,13 +10,14 @@ import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.ObjectCodec;
 import io.operatorlib.internal.steps.Step;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Finds the values that a plan writes into Secrets, before its first step: an earlier step may already send them to a system. */
 public final class PlannedSecrets {
     private PlannedSecrets() {}
 
-    /** Adds the values of these single steps to those that the attempt conceals. */
+    /** Adds the values of these single steps to those that the attempt conceals, and the names of their objects to those that it spares. */
     public static void conceal(ReconcileAttempt attempt, List<Step> plan, StepTargets targets) {
         for (Step step : plan) {
             KindRef kind = targets.kindOf(step).orElse(null);
@@ -24,6 +25,17 @@ public final class PlannedSecrets {
                 add(attempt, kind, step);
             }
         }
+        attempt.secrets().sparePlanned(() -> listNames(plan));
+    }
+
+    private static List<String> listNames(List<Step> plan) {
+        var names = new ArrayList<String>();
+        for (Step step : plan) {
+            if (step instanceof Step.OnBuilt built) {
+                names.add(String.valueOf(built.object().getMetadata().getName()));
+            }
+        }
+        return names;
     }
 
     private static void add(ReconcileAttempt attempt, KindRef kind, Step step) {

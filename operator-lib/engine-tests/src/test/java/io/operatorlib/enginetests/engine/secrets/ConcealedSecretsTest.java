@@ -10,6 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.read.ListAppender;
 import io.kubernetes.client.openapi.models.V1Condition;
+import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Condition;
 import io.operatorlib.Controller;
@@ -31,6 +32,7 @@ import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.spi.Tracing;
 import io.operatorlib.testing.apiserver.Caller;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.sql.DriverManager;
 import java.time.Duration;
@@ -143,6 +145,46 @@ class ConcealedSecretsTest {
         assertThat(apps.reconciled("a")).endsWith("No suitable driver found for ***");
         assertThat(readLog()).contains("SQLException: No suitable driver found for ***");
         assertNowhere(PASSWORD);
+    }
+
+    @Test
+    void aParserThatQuotesAPartOfThePasswordDoesNotPublishIt() {
+        apps.cluster.patch(
+                SECRETS + "/admin",
+                "{\"stringData\": {\"url\": \"https://admin:q7Rw2LxZ9vKd4TnB8sYh/m3@search:9200\"}}");
+        apps.start(referring()
+                .polls(
+                        Version.class,
+                        Duration.ofSeconds(30),
+                        seen -> new Version(
+                                URI.create(readWatched(seen, "url")).toURL().getPort()))
+                .reconcile(_ -> plan()));
+
+        apps.declare("a", "");
+
+        assertThat(apps.reconciled("a")).startsWith("False").contains("***");
+        assertNowhere("q7Rw2LxZ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"child", "refused child", "child without a plan"})
+    void noMaskInAPublicNameTellsThePassword(String named) {
+        apps.cluster.patch(SECRETS + "/admin", "{\"stringData\": {\"password\": \"postgres\"}}");
+        apps.start(referring().owns(V1ConfigMap.class).reconcile(seen -> {
+            if (named.equals("child without a plan")
+                    && !seen.owned(V1ConfigMap.class).isEmpty()) {
+                return refuse("a-postgres");
+            }
+            V1ConfigMap map = Apps.map(seen, "postgres");
+            return plan().apply(named.equals("refused child") ? map.putDataItem("no key", "") : map)
+                    .condition(Condition.ready(true, "Made", "a-postgres exists"));
+        }));
+        apps.declare("a", "");
+        apps.sim.crash();
+        apps.settle();
+
+        assertThat(apps.condition("a", "Ready")).contains("a-postgres");
+        assertNowhere("***");
     }
 
     @Test

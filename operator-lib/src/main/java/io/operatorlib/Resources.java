@@ -39,6 +39,7 @@ import io.kubernetes.client.openapi.models.V1VolumeResourceRequirements;
 import io.operatorlib.internal.declarations.InstanceLabel;
 import io.operatorlib.internal.formats.ChildNames;
 import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.secrets.GuessableValues;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -85,8 +86,14 @@ public final class Resources {
      * template.getMetadata().putAnnotationsItem("example.com/config", Resources.contentHash(List.of(config, tls)));
      * }</pre>
      *
-     * <p>Names, labels and other metadata do not count. A reader of the hash can test guesses of the content, so it does not
-     * hide a short password.
+     * <p>Names, labels and other metadata do not count, with one exception. People who may not read Secrets can read a pod template, and
+     * must not be able to test guesses of a password against the hash. So the UID of an observed Secret counts, if the Secret has a value
+     * that can be guessed. The hash then also changes when that Secret is created again, as in a restore. The UID does not count for a Secret
+     * with only certificates, nor if any of the Secrets has a private key, or a {@linkplain GeneratedSecret generated value} of at least 12
+     * characters.
+     *
+     * <p>A Secret that your plan builds has no UID. If you have put a user's password into it, also pass the observed Secret that has the
+     * password: {@code contentHash(List.of(rendered, login))}.
      *
      * @param objects the order counts
      * @return 32 hexadecimal digits
@@ -99,8 +106,17 @@ public final class Resources {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }
+        var salts = new ArrayList<String>();
+        boolean hasRandomValue = false;
         for (KubernetesObject object : objects) {
             Map<String, byte[]> content = content(object);
+            if (object instanceof V1Secret secret && !hasRandomValue) {
+                V1ObjectMeta meta = Objects.requireNonNullElseGet(secret.getMetadata(), V1ObjectMeta::new);
+                hasRandomValue = hasRandomValue(meta, content);
+                if (!hasRandomValue && meta.getUid() != null && hasGuessableValue(content)) {
+                    salts.add(meta.getUid());
+                }
+            }
             digest.update(length(content.size()));
             content.forEach((key, value) -> {
                 for (byte[] part : List.of(key.getBytes(StandardCharsets.UTF_8), value)) {
@@ -109,7 +125,22 @@ public final class Resources {
                 }
             });
         }
+        if (!hasRandomValue) {
+            salts.forEach(uid -> digest.update(uid.getBytes(StandardCharsets.UTF_8)));
+        }
         return HexFormat.of().formatHex(digest.digest(), 0, HASH_BYTES);
+    }
+
+    private static boolean hasRandomValue(V1ObjectMeta meta, Map<String, byte[]> content) {
+        Map<String, String> annotations = Objects.requireNonNullElse(meta.getAnnotations(), Map.of());
+        return content.entrySet().stream()
+                .anyMatch(entry -> GuessableValues.isGenerated(annotations, entry.getKey(), entry.getValue())
+                        || GuessableValues.hasPrivateKey(entry.getValue()));
+    }
+
+    private static boolean hasGuessableValue(Map<String, byte[]> content) {
+        return content.entrySet().stream()
+                .anyMatch(entry -> !GuessableValues.isHarmless(entry.getKey(), entry.getValue()));
     }
 
     /** The {@linkplain #contentHash(List) hash} of one ConfigMap or Secret. */

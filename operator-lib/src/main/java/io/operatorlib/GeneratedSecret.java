@@ -109,9 +109,11 @@ public final class GeneratedSecret {
      * }</pre>
      *
      * <p>One patch writes the new values and records the string, so a crash causes no second rotation. Later steps see the new values.
-     * The first string that an existing Secret gets from a resource is only recorded, with a Warning Event, because it may come
-     * from a new release of your operator and not from a user. An empty string never rotates. A Secret that a
-     * user has supplied stays as it is, and a request for it fails with {@code SecretProtected} as an {@linkplain Plan#independently independent part} would.
+     * An empty string never rotates.
+     *
+     * <p>Two requests leave the values as they are, and fail with {@code SecretProtected} as an {@linkplain Plan#independently independent part}
+     * would. One is a request for a Secret that a user has supplied. The other is the first string that an existing Secret gets from a resource,
+     * because it may come from a new release of your operator and not from a user. The next string then rotates.
      *
      * @throws IllegalStateException if the Secret is immutable
      */

@@ -219,8 +219,8 @@ public final class Plan<T> {
      * step fails with the reason {@code SecretLost}, unless the Secret is {@link GeneratedSecret#renewable}.
      *
      * <p>The step also fails with {@code SecretLost} before it draws values for a new Secret, if it finds older claims whose data may need other
-     * values. That check needs the permission to get claims, and cannot judge a claim that a user has supplied, which may well be empty. Where it
-     * cannot decide, the Secret gets its values, and the log says "new values may not match existing data".
+     * values. That check needs the permission to get claims, which the generated roles have for a controller that owns Secrets and
+     * servers. Without it, the Secret gets its values, and the log says "new values may not match existing data".
      */
     public Plan<T> generate(GeneratedSecret secret) {
         return then(new Step.Generate(secret));

@@ -7,6 +7,7 @@ import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.operatorlib.Kind;
 import io.operatorlib.Selection;
@@ -26,6 +27,7 @@ import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.webhook.AdmissionPhase;
 import io.operatorlib.internal.webhook.UnreadyAddresses;
 import io.operatorlib.leader.LeaderElection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -214,6 +216,7 @@ public final class RequiredPermissions {
             add(KindRef.of(owned), "", "", Need.IF_PLANNED, WRITE);
         }
         addForRollouts(controller);
+        addForGeneratedSecrets(controller);
         if (!controller.secretNeeds().isEmpty()) {
             add(SECRETS, "", "", Need.ALWAYS, List.of("patch"));
         }
@@ -240,6 +243,16 @@ public final class RequiredPermissions {
             }
         } else if (owns.test(V1Job.class) && (owns.test(V1Deployment.class) || owns.test(V1DaemonSet.class))) {
             add(pods, "", "", Need.IF_PLANNED, List.of("list"));
+        }
+    }
+
+    /** Before a Secret is generated, the claims that servers mount with it are checked for older data. */
+    private void addForGeneratedSecrets(Declarations<?, ?> controller) {
+        List<Class<?>> owned =
+                controller.owned().stream().<Class<?>>map(Selection::type).toList();
+        if (owned.contains(V1Secret.class)
+                && !Collections.disjoint(owned, List.of(V1Deployment.class, V1DaemonSet.class, V1Pod.class))) {
+            add(BuiltInKinds.of(V1PersistentVolumeClaim.class), "", "", Need.IF_PLANNED, List.of("get"));
         }
     }
 

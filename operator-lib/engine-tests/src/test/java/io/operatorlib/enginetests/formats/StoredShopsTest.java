@@ -42,7 +42,10 @@ class StoredShopsTest {
     @ValueSource(strings = {"ready", "failed", "importing", "imported", "requested", "replaced"})
     void noPodRestartsNoPasswordChangesAndNoJobOrActionIsRepeated(String name) throws IOException {
         start(name);
-        edit(name, "{\"hold\":true}");
+        // these Secrets have no record of their request, so only a user can tell whether it was carried out
+        assertThat(StoredFiles.readReconciledReason(cluster, SHOPS + name).equals("SecretProtected"))
+                .isEqualTo(name.matches("ready|requested|replaced"));
+        edit(name, "{\"hold\":true,\"rotate\":\"\"}");
 
         JsonObject web = cluster.get(DEPLOYMENTS + name + "-web").orElseThrow();
         assertThat(web.get("spec")).isEqualTo(findStored(name + "-web").get("spec"));
@@ -66,7 +69,7 @@ class StoredShopsTest {
     @Test
     void aFinishedJobThatIsGoneDoesNotRunAgain() throws IOException {
         start("ready", "ready-migration");
-        edit("ready", "{\"hold\":true}");
+        edit("ready", "{\"hold\":true,\"rotate\":\"\"}");
 
         assertThat(listCreations()).isEmpty();
         assertThat(StoredFiles.readReconciledReason(cluster, SHOPS + "ready")).isEqualTo("Reconciled");

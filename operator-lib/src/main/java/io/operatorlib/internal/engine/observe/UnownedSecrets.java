@@ -1,5 +1,6 @@
 package io.operatorlib.internal.engine.observe;
 
+import com.google.common.hash.Hashing;
 import io.operatorlib.Observed;
 import io.operatorlib.ResourceKey;
 import io.operatorlib.internal.cache.StoredObject;
@@ -10,6 +11,7 @@ import io.operatorlib.internal.engine.concealment.SeenSecrets;
 import io.operatorlib.internal.formats.Remembered;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.internal.kube.KubeClient;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,16 +19,21 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The Secrets of {@code generate} steps that the caches do not show as children: retained ones, and those that users have
  * supplied. The resource remembers them, and its observation has them among the owned objects.
  *
  * <p><b>Guarantees.</b> An entry has the UID of its Secret. So a user who may edit the resource, but may not read Secrets, cannot
- * make the reconciler see another one by its name.
+ * make the reconciler see another one by its name. For a Secret with a value that a user has chosen, the entry has only a digest of the UID,
+ * because that UID is the salt of the value's hashes.
  */
 public final class UnownedSecrets {
     private static final Pattern ENTRY = Pattern.compile("([a-z0-9-]++)/([a-z0-9][a-z0-9.-]*+)=(\\S++)");
+
+    /** 128 bits of SHA-256. */
+    private static final int DIGITS = 32;
 
     private final List<WatchSelector> selectors;
     private final Caches caches;
@@ -56,7 +63,20 @@ public final class UnownedSecrets {
         return Remembered.keyOf("secrets", resource);
     }
 
-    /** The UID of each Secret in a remembered value. */
+    /** What an entry has in place of a UID that must not be public. */
+    public static String digest(String uid) {
+        return Hashing.sha256()
+                .hashString(uid, StandardCharsets.UTF_8)
+                .toString()
+                .substring(0, DIGITS);
+    }
+
+    /** Tells whether an entry stands for the Secret with this UID. */
+    public static boolean isOf(@Nullable String entry, String uid) {
+        return uid.equals(entry) || digest(uid).equals(entry);
+    }
+
+    /** The UID of each Secret in a remembered value, or its digest. */
     public static Map<ResourceKey, String> parse(String value) {
         var uids = new TreeMap<ResourceKey, String>();
         ENTRY.matcher(value)
@@ -86,7 +106,7 @@ public final class UnownedSecrets {
         uids.forEach((key, uid) -> cache.get(key)
                 .flatMap(cache::withContent)
                 .or(() -> readUnselected(cache, key))
-                .filter(secret -> secret.uid().equals(uid))
+                .filter(secret -> isOf(uid, secret.uid()))
                 .ifPresent(secret -> all.put(key, secret)));
         children.forEach(child -> all.put(child.key(), child));
         return List.copyOf(all.values());

@@ -63,10 +63,9 @@ import org.slf4j.Logger;
  * Keeps new random values away from the volumes that an earlier resource of the same name has left.
  *
  * <p><b>Flow.</b> Before a Secret is generated, and before a resource first writes a workload that refers to one: find the claims
- * that the workload mounts → refuse if the operator or a StatefulSet made one of them before the resource existed.
+ * that the workload mounts → refuse if one of them is older than the resource, unless a user has supplied it and it has no volume yet.
  *
- * <p><b>Limits.</b> A claim that a user has supplied may be empty, and the permission to get claims is optional. Both cases
- * cause a warning in the log instead.
+ * <p><b>Limits.</b> The permission to get claims is optional. Without it, there is only a warning in the log.
  */
 final class EarlierVolumes {
     /** On a Secret: the UID of the resource for which its values were drawn. */
@@ -333,8 +332,6 @@ final class EarlierVolumes {
                 || Json.text(from.object(), "metadata", "annotations", ACCEPT).equals(resource.uid())) {
             return;
         }
-        String unchecked =
-                "the operator may not check whether " + workload.key().name() + " has earlier volumes";
         try {
             if (writer.client()
                     .find(kindOf(workload), workload.key())
@@ -346,7 +343,7 @@ final class EarlierVolumes {
             boolean mayGetAll = mayGetClaim(namespace, "");
             for (String name : workload.claims()) {
                 if (!mayGetAll && !mayGetClaim(namespace, name)) {
-                    warn(secret, unchecked);
+                    warnUnchecked(secret, workload);
                     return;
                 }
                 checkClaim(secret, workload, name, from, since);
@@ -355,7 +352,7 @@ final class EarlierVolumes {
             if (e.code() != 403) {
                 throw e;
             }
-            warn(secret, unchecked);
+            warnUnchecked(secret, workload);
         }
     }
 
@@ -380,21 +377,34 @@ final class EarlierVolumes {
         if (order > 0 || (order == 0 && !ofSet)) {
             return;
         }
-        if (ofSet
-                || ManagedFields.entries(claim).stream()
-                        .anyMatch(entry -> writer.managers().ours(Json.text(entry, "manager")))) {
-            throw new StepRefusedException(
-                    StepRefusedException.SECRET_LOST,
-                    "the PersistentVolumeClaim " + name
-                            + " is older than this resource, and its data may need the former values of "
-                            + secret
-                            + ": restore that Secret, delete the claim, or accept new values by annotating this resource with "
-                            + ACCEPT + "=" + from.meta().uid());
+        boolean supplied = !ofSet
+                && ManagedFields.entries(claim).stream()
+                        .noneMatch(entry -> writer.managers().ours(Json.text(entry, "manager")));
+        if (supplied && isEmpty(claim)) {
+            return;
         }
-        warn(secret, "the PersistentVolumeClaim " + name + " is older than this resource");
+        throw new StepRefusedException(
+                StepRefusedException.SECRET_LOST,
+                "the PersistentVolumeClaim " + name
+                        + " is older than this resource, and its data may need the former values of " + secret
+                        + (supplied
+                                ? ": put them into that Secret, or if no data needs them, accept"
+                                : ": restore that Secret, delete the claim, or accept")
+                        + " new values by annotating this resource with " + ACCEPT + "="
+                        + from.meta().uid());
     }
 
-    private static void warn(ObjectRef secret, String doubt) {
-        LOG.warn("new values may not match existing data object={} problem=\"{}\"", secret, doubt);
+    /** Tells whether a claim has no volume yet, and asks for none with data. */
+    private static boolean isEmpty(JsonObject claim) {
+        return Json.text(claim, "spec", "volumeName").isEmpty()
+                && Stream.of("dataSource", "dataSourceRef", "selector")
+                        .allMatch(field -> Json.at(claim, "spec", field) == null);
+    }
+
+    private static void warnUnchecked(ObjectRef secret, Workload workload) {
+        LOG.warn(
+                "new values may not match existing data object={} problem=\"the operator may not check whether {} has earlier volumes\"",
+                secret,
+                workload.key().name());
     }
 }

@@ -6,7 +6,10 @@ import io.operatorlib.internal.engine.write.Owners;
 import io.operatorlib.internal.fields.FieldTakeover;
 import io.operatorlib.internal.fields.ManagedFields;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.secrets.GuessableValues;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -27,6 +30,14 @@ final class SecretDocument {
                 .anyMatch(entry -> Json.text(entry, "operation").equals("Apply")
                         && Json.at(ManagedFields.fields(entry), "f:metadata", "f:annotations", "f:" + KEYS) != null);
         return split(copied ? "" : Json.text(secret, "metadata", "annotations", KEYS));
+    }
+
+    /** Tells whether a Secret has generated values under these keys, and not a user's. */
+    static boolean hasRandomValues(JsonObject secret, List<String> keys) {
+        var annotations = Map.of(KEYS, Json.text(secret, "metadata", "annotations", KEYS));
+        return keys.stream()
+                .allMatch(key -> GuessableValues.isGenerated(
+                        annotations, key, Base64.getDecoder().decode(Json.text(secret, "data", key))));
     }
 
     /** The words of a list with commas, in a set that the caller may change. */

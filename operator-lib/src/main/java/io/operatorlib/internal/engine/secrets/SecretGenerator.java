@@ -400,7 +400,7 @@ public final class SecretGenerator<S, T> {
             if (secret.isRetained() || exclusive) {
                 holders.record(json, from.meta());
             }
-            SecretRotation.record(json, secret, uid);
+            SecretRotation.record(json, secret, uid, /* keepsValues= */ false);
             return objects.create(attempt, secret.template(), new DesiredObject(target, json, ""), from);
         }
 
@@ -423,7 +423,7 @@ public final class SecretGenerator<S, T> {
             if (secret.isRetained() || (!Owners.include(template, uid) && !ownerApplied)) {
                 SecretDocument.removeOwner(goal, uid);
             }
-            SecretRotation.record(goal, secret, uid);
+            SecretRotation.record(goal, secret, uid, !missing(live).equals(secret.keys()));
             SecretDocument.mark(goal, template, generated);
             return goal;
         }
@@ -435,15 +435,11 @@ public final class SecretGenerator<S, T> {
             boolean rotates = isOurs(live) && SecretRotation.isDue(live, secret, uid);
             if (rotates) {
                 secret.keys().forEach(Json.object(goal, "data")::remove);
-            } else if (!isOurs(live)) {
-                SecretRotation.findRefusal(target, live, secret)
-                        .filter(_ -> !from.meta().deleting())
+            } else if (!from.meta().deleting()) {
+                (isOurs(live)
+                                ? SecretRotation.findRefusalOfFirst(target, goal, secret, uid)
+                                : SecretRotation.findRefusalOfSupplied(target, live, secret))
                         .ifPresent(attempt::refuseRotation);
-            } else if (SecretRotation.isPassedOver(live, secret, uid)) {
-                attempt.warn(
-                        StepRefusedException.SECRET_PROTECTED,
-                        target
-                                + " keeps its values, because this is the resource's first request, and its data may need them. To rotate them, change the request once more");
             }
             draw(goal);
             boolean onlyRecord = goal.equals(live);
@@ -498,7 +494,10 @@ public final class SecretGenerator<S, T> {
             String memory = UnownedSecrets.memoryOf(from.key());
             var uids = UnownedSecrets.parse(
                     objects.remembered(attempt, memory, from).orElse(""));
-            if (Json.uid(live).equals(uids.put(target.key(), Json.uid(live)))) {
+            String entry = SecretDocument.hasRandomValues(live, secret.keys())
+                    ? Json.uid(live)
+                    : UnownedSecrets.digest(Json.uid(live));
+            if (entry.equals(uids.put(target.key(), entry))) {
                 return false;
             }
             uids.keySet()

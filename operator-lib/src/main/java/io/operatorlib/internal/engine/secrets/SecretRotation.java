@@ -22,12 +22,16 @@ import java.util.Optional;
  * request. The annotation is written together with the values, so the two always agree.
  *
  * <p><b>Guarantees.</b> A resource that is restored or created again keeps the values that it finds, because its UID is another one.
+ * Values that were not drawn for the present request never pass for rotated.
  */
 public final class SecretRotation {
     private static final String ROTATED_FOR = "operatorlib.io/rotated-for";
 
     /** Stands in place of the UID, so that the user's record also holds for a resource that is created again. */
     private static final String BY_HAND = "user";
+
+    /** Precedes the UID while the values are not those of the request. A release that does not know it keeps the values too. */
+    private static final String REFUSED = "refused-";
 
     private SecretRotation() {}
 
@@ -70,7 +74,8 @@ public final class SecretRotation {
     }
 
     /** Refuses a request for a Secret that a user has supplied, until the user records on the Secret that it was carried out by hand. */
-    static Optional<StepRefusedException> findRefusal(ObjectRef target, JsonObject supplied, GeneratedSecret secret) {
+    static Optional<StepRefusedException> findRefusalOfSupplied(
+            ObjectRef target, JsonObject supplied, GeneratedSecret secret) {
         return secret.rotationRequest()
                 .filter(request -> !request.isEmpty())
                 .map(request -> format(request, BY_HAND))
@@ -82,27 +87,47 @@ public final class SecretRotation {
                                 + " the request, or annotate the Secret with " + ROTATED_FOR + "=" + record));
     }
 
-    /** Tells whether a resource finds values that are not those of its request, and keeps them: they have no record, or that of an earlier resource. */
-    static boolean isPassedOver(JsonObject live, GeneratedSecret secret, String uid) {
-        String request = secret.rotationRequest().orElse("");
-        return !request.isEmpty()
-                && !read(live).startsWith(uid + "/")
-                && !read(live).endsWith(format(request, ""));
+    /**
+     * Refuses the first request that a Secret gets from a resource, until a user changes or withdraws it. It may come from a new release of
+     * the operator or from an old manifest, and data may need the present values.
+     *
+     * @param recorded the Secret after {@link #record}
+     */
+    static Optional<StepRefusedException> findRefusalOfFirst(
+            ObjectRef target, JsonObject recorded, GeneratedSecret secret, String uid) {
+        return secret.rotationRequest()
+                .filter(request -> read(recorded).equals(format(request, REFUSED + uid)))
+                .map(request -> new StepRefusedException(
+                        StepRefusedException.SECRET_PROTECTED,
+                        target
+                                + " is not rotated, because this is its first request from this resource, and data may need its"
+                                + " values. To rotate them, change the request once more. To keep them, withdraw the request, or"
+                                + " annotate the Secret with " + ROTATED_FOR + "=" + format(request, BY_HAND)));
     }
 
-    /** Tells whether the resource has changed its request since the values were drawn. */
+    /** Tells whether the resource has changed its request since it last recorded one. */
     static boolean isDue(JsonObject live, GeneratedSecret secret, String uid) {
         String request = secret.rotationRequest().orElse("");
         return !request.isEmpty()
-                && read(live).startsWith(uid + "/")
-                && !read(live).equals(format(request, uid));
+                && (read(live).startsWith(uid + "/") || read(live).startsWith(REFUSED + uid + "/"))
+                && !read(live).endsWith(format(request, ""));
     }
 
-    /** Adds the request to a Secret that is about to be written. The last request stays when a user withdraws it. */
-    static void record(JsonObject json, GeneratedSecret secret, String uid) {
-        secret.rotationRequest()
-                .filter(request -> !request.isEmpty() || !read(json).startsWith(uid + "/"))
-                .ifPresent(request -> SecretDocument.put(json, "annotations", ROTATED_FOR, format(request, uid)));
+    /**
+     * Adds the request to a Secret that is about to be written. The last request that was carried out stays when a user withdraws it.
+     *
+     * @param keepsValues whether the Secret has values that only a rotation would replace
+     */
+    static void record(JsonObject json, GeneratedSecret secret, String uid, boolean keepsValues) {
+        String request = secret.rotationRequest().orElse(null);
+        if (request == null || (request.isEmpty() && read(json).startsWith(uid + "/"))) {
+            return;
+        }
+        boolean refused = keepsValues
+                && !request.isEmpty()
+                && (read(json).startsWith(REFUSED) || !read(json).endsWith(format(request, "")))
+                && !isDue(json, secret, uid);
+        SecretDocument.put(json, "annotations", ROTATED_FOR, format(request, refused ? REFUSED + uid : uid));
     }
 
     private static String read(JsonObject secret) {

@@ -26,7 +26,7 @@ public record SuppliedSecrets(ObjectWriter objects, Writer writer) {
         }
         String shown =
                 from.seen().remembered(UnownedSecrets.memoryOf(from.key())).orElse("");
-        if (!uid.equals(UnownedSecrets.parse(shown).get(target.key()))) {
+        if (!UnownedSecrets.isOf(UnownedSecrets.parse(shown).get(target.key()), uid)) {
             return false;
         }
         ProtectedKeys keys = new ProtectedKeys(objects, writer);

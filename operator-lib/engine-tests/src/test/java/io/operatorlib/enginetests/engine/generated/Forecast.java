@@ -102,6 +102,7 @@ final class Forecast {
         }
         if (flow == Flow.MAY_HAVE_STOPPED
                 || mayFail(name)
+                || (reportsStop && model.rotations.mayBeRefused(name))
                 || (part.feature() == Feature.CREATED && model.isOrphan(name))) {
             return Flow.MAY_HAVE_STOPPED;
         }

@@ -161,6 +161,14 @@ class GeneratedProgramsTest {
     }
 
     @Test
+    void aNewResourceWithAnotherRequestStopsAtARetainedSecretUntilTheNextRequest() {
+        assertHolds(Program.of(Trait.RETAINED_SECRETS, Trait.PRUNES)
+                .part(Feature.ROTATED)
+                .part(Feature.RENAMED)
+                .then(Move.STOP, Move.NEXT_VERSION, Move.RESTORE, Move.START, Move.NEXT_VERSION));
+    }
+
+    @Test
     void aFailedPodKeepsNoChildThatIsTurnedOff() {
         assertHolds(Program.of(Trait.PRUNES)
                 .part(Feature.SERVER)

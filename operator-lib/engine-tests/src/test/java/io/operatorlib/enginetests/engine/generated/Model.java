@@ -37,6 +37,7 @@ final class Model {
 
     final Site site;
     final Volumes volumes;
+    final Rotations rotations;
     boolean secretsLost;
     /** Whether the user has just applied an export with records under the same name. */
     boolean mayAsk;
@@ -44,7 +45,6 @@ final class Model {
     final Set<String> secretsLeftBehind = new HashSet<>();
 
     private final Cleanups cleanups;
-    private final Rotations rotations;
     private final StepOrder order;
     private final Situation now;
     private final Map<String, Part> parts;

@@ -3,7 +3,9 @@ package io.operatorlib.enginetests.engine.generated;
 import io.operatorlib.enginetests.engine.generated.Program.Feature;
 import io.operatorlib.enginetests.engine.generated.Program.Part;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /** The model's rules for {@code rotatedPer}: each new request changes the password, and nothing else does. */
 final class Rotations {
@@ -19,6 +21,10 @@ final class Rotations {
     private final Map<String, String> passwords = new HashMap<>();
     private final Map<String, Integer> openRequests = new HashMap<>();
     private final Map<String, Confirmed> confirmed = new HashMap<>();
+    /** The resource that has last been reconciled with each Secret. */
+    private final Map<String, String> users = new HashMap<>();
+
+    private final Set<String> resources = new HashSet<>();
     private int version = NO_REQUEST;
     private boolean everRequested;
 
@@ -33,7 +39,10 @@ final class Rotations {
         boolean requested = now.spec.version() != version && now.spec.version() != NO_REQUEST;
         everRequested |= requested;
         version = now.spec.version();
-        // a new resource only records its first request
+        if (site.isAlive()) {
+            resources.add(site.uid());
+        }
+        // the first request of a new resource rotates nothing
         confirmed.values().removeIf(last -> !last.resource().equals(site.uid()));
         for (String name : parts.keySet()) {
             openRequests.merge(name, requested ? 1 : 0, Integer::sum);
@@ -59,6 +68,15 @@ final class Rotations {
                         || !password.equals(last.password()));
     }
 
+    /** Tells whether the resource may have made its first request for a Secret that an earlier resource has left. */
+    boolean mayBeRefused(String name) {
+        return parts.containsKey(name)
+                && version != NO_REQUEST
+                && resources.size() > 1
+                && !site.uid().equals(users.get(name))
+                && !readPassword(name).isEmpty();
+    }
+
     /** Called when the resource is reconciled. */
     void confirm() {
         parts.forEach((name, part) -> {
@@ -68,6 +86,7 @@ final class Rotations {
                     confirmed.put(name, new Confirmed(site.uid(), version, readPassword(name)));
                 }
                 openRequests.put(name, 0);
+                users.put(name, site.uid());
             }
         });
     }

@@ -8,16 +8,22 @@ import static io.operatorlib.enginetests.engine.Apps.plan;
 import static io.operatorlib.enginetests.engine.Apps.pods;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1DaemonSet;
+import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
+import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1SecretVolumeSource;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.kubernetes.client.openapi.models.V1StatefulSetPersistentVolumeClaimRetentionPolicy;
 import io.kubernetes.client.openapi.models.V1Volume;
+import io.operatorlib.Controller;
 import io.operatorlib.Observed;
+import io.operatorlib.Operator;
 import io.operatorlib.Plan;
 import io.operatorlib.Pods;
 import io.operatorlib.Resources;
@@ -82,22 +88,138 @@ class SecretRulesTest {
         apps.declare("a", "2");
 
         assertThat(password()).isEqualTo(first);
-        assertThat(apps.eventReasons()).contains("SecretProtected");
+        assertThat(apps.reconciled("a")).startsWith("False SecretProtected");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "user, changes",
+        "user, withdraws",
+        "user, annotates",
+        "release, annotates",
+        "resource, changes",
+        "resource, withdraws"
+    })
+    void aFirstRequestFailsAloneUntilTheUserHasAnswered(String origin, String answer) {
+        apps.start(seen -> origin.equals("resource")
+                ? rotate(seen)
+                : plan().generate(login(seen).retained()));
+        apps.declare("a", origin.equals("user") ? "" : "0");
+        String first = password();
+        if (origin.equals("resource")) {
+            apps.delete("a");
+        }
+        apps.start(seen -> {
+            String request = seen.spec().text();
+            var login = login(seen).retained();
+            return plan().generate(request.isEmpty() && origin.equals("user") ? login : login.rotatedPer(request))
+                    .apply(map(seen, "later"));
+        });
+        if (!origin.equals("release")) {
+            apps.declare("a", "leak");
+        }
+        apps.sim.crash();
+        apps.settle();
+        assertThat(apps.reconciled("a")).startsWith("False SecretProtected").contains("is not rotated");
+        assertThat(apps.has(V1ConfigMap.class, "a-later")).isTrue();
+        assertThat(password()).isEqualTo(first);
+
+        switch (answer) {
+            case "changes" -> apps.declare("a", "leak-2");
+            case "withdraws" -> apps.declare("a", "");
+            default -> annotateAsTheMessageSays();
+        }
+        assertThat(apps.reconciled("a")).startsWith("True");
+        assertThat(!password().equals(first)).isEqualTo(answer.equals("changes"));
+
+        String second = password();
+        apps.declare("a", "next");
+        assertThat(apps.reconciled("a")).startsWith("True");
+        assertThat(password()).isNotEqualTo(second);
     }
 
     @Test
-    void aFirstRequestThatRotatesNothingSaysSoAndTheNextOneRotates() {
-        apps.start(seen ->
-                seen.spec().text().isEmpty() ? plan().generate(login(seen).retained()) : rotate(seen));
+    void aRefusedRequestStaysRefusedForAResourceThatIsCreatedAgain() {
+        apps.start(SecretRulesTest::rotate);
         apps.declare("a", "");
-        String first = password();
+        for (int i = 0; i < 2; i++) {
+            apps.delete("a");
+            apps.declare("a", "leak");
 
-        apps.declare("a", "1");
-        assertThat(password()).isEqualTo(first);
-        assertThat(apps.eventReasons()).contains("SecretProtected");
+            assertThat(apps.reconciled("a")).startsWith("False SecretProtected");
+        }
+    }
 
-        apps.declare("a", "2");
-        assertThat(password()).isNotEqualTo(first);
+    private void annotateAsTheMessageSays() {
+        String record = apps.reconciled("a").replaceAll(".*rotated-for=", "");
+        apps.cluster.patch(
+                "/api/v1/namespaces/default/secrets/a-login",
+                "{\"metadata\": {\"annotations\": {\"operatorlib.io/rotated-for\": \"" + record + "\"}}}");
+        apps.settle();
+    }
+
+    /** The UID of a Secret is the salt of its content hash, and of the record of {@code applyWithPassword}. */
+    @ParameterizedTest
+    @ValueSource(strings = {"supplied", "edited", "generated"})
+    void theResourceShowsTheUidOnlyOfASecretThatCannotBeGuessed(String origin) {
+        String secrets = "/api/v1/namespaces/default/secrets";
+        String chosen = "{\"metadata\": {\"name\": \"a-login\"}, \"stringData\": {\"password\": \"Winter2027\"}}";
+        if (origin.equals("supplied")) {
+            apps.cluster.create(secrets, chosen);
+        }
+        apps.start(seen -> Plan.of(new Status(seen.owned(V1Secret.class).size()))
+                .generate(login(seen).retained()));
+        apps.declare("a", "");
+        if (origin.equals("edited")) {
+            apps.cluster.patch(secrets + "/a-login", chosen);
+            apps.settle();
+        }
+
+        String uid = Json.uid(apps.cluster.get(secrets + "/a-login").orElseThrow());
+        assertThat(apps.get("a").toString().contains(uid)).isEqualTo(origin.equals("generated"));
+        assertThat(Json.number(0, apps.get("a"), "status", "count")).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "volumeName": "old"                                            | annotates
+            "volumeName": "old"                                            | supplies
+            "dataSource": {"kind": "PersistentVolumeClaim", "name": "old"} | annotates
+            "selector": {"matchLabels": {"disk": "old"}}                   | annotates
+            "storageClassName": "standard"                                 | is not asked
+            """)
+    void newValuesReachAUsersOlderClaimOnlyIfItIsEmptyOrTheUserAcceptsThat(String volume, String user) {
+        apps.cluster.create("/api/v1/namespaces/default/persistentvolumeclaims", """
+                {"metadata": {"name": "mine"}, "spec": {%s, "accessModes": ["ReadWriteOnce"],
+                 "resources": {"requests": {"storage": "1Gi"}}}}""".formatted(volume));
+        apps.start(seen -> plan().generate(login(seen).retained())
+                .apply(Resources.deployment(seen.childMeta("db"), Map.of("app", "db"), 1, mountWithPassword("mine"))));
+
+        apps.declare("a", "");
+
+        if (!user.equals("is not asked")) {
+            assertThat(apps.reconciled("a")).startsWith("False SecretLost").doesNotContain("delete");
+            assertThat(apps.has(V1Secret.class, "a-login")).isFalse();
+        }
+        if (user.equals("annotates")) {
+            String uid = apps.reconciled("a").replaceAll(".*accept-volumes=", "");
+            apps.patchMetadata("a", "{\"annotations\": {\"operatorlib.io/accept-volumes\": \"" + uid + "\"}}");
+        } else if (user.equals("supplies")) {
+            apps.cluster.create("/api/v1/namespaces/default/secrets", """
+                    {"metadata": {"name": "a-login"}, "stringData": {"password": "mine"}}""");
+        }
+        apps.settle();
+        assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {V1StatefulSet.class, V1Deployment.class, V1DaemonSet.class, V1Pod.class})
+    void theGeneratedRolesAllowTheCheckForOlderClaims(Class<? extends KubernetesObject> server) {
+        var controller =
+                Controller.of(Apps.APP).owns(V1Secret.class).owns(server).reconcile(_ -> plan());
+
+        assertThat(Operator.named("apps").controller(controller).rbacManifests())
+                .contains("persistentvolumeclaims");
     }
 
     @Test
@@ -208,11 +330,7 @@ class SecretRulesTest {
         if (withdraws) {
             apps.declare("a", "");
         } else {
-            String record = apps.reconciled("a").replaceAll(".*rotated-for=", "");
-            apps.cluster.patch(
-                    "/api/v1/namespaces/default/secrets/a-login",
-                    "{\"metadata\": {\"annotations\": {\"operatorlib.io/rotated-for\": \"" + record + "\"}}}");
-            apps.settle();
+            annotateAsTheMessageSays();
         }
 
         assertThat(apps.reconciled("a")).startsWith("True");

@@ -9,6 +9,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -19,6 +20,7 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.args.ClusterResetType;
 import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.resps.AccessControlUser;
 import redis.clients.jedis.util.SafeEncoder;
 
 /** Calls real members of Valkey 9 or later. Each change reads the cluster again, so it is safe to repeat. */
@@ -27,6 +29,18 @@ final class JedisValkey implements Valkey {
     private static final Duration READ = Duration.ofSeconds(2);
 
     private static final List<String> ENDED = List.of("success", "failed", "cancelled");
+
+    /**
+     * What an account may do. Valkey checks the key prefix only for keys that a command names, so the categories {@code @read},
+     * {@code @write} and {@code @connection} allow too much: SCAN, RANDOMKEY and CLIENT TRACKING tell the keys of other accounts.
+     */
+    private static final List<String> COMMANDS = List.of("""
+            -@all +@string +@hash +@list +@set +@sortedset +@stream +@bitmap +@hyperloglog +@geo -@dangerous
+            +del +unlink +exists +type +touch +rename +renamenx +copy +dump +object +memory|usage
+            +expire +pexpire +expireat +pexpireat +expiretime +pexpiretime +persist +ttl +pttl
+            +auth +hello +ping +echo +quit +reset +select +asking +readonly +readwrite +wait +waitaof +command
+            +client|setinfo +client|setname +client|getname +client|id +client|info +client|capa
+            +cluster|slots +cluster|shards""".split("\\s"));
 
     @Override
     public Ring ring(Servers servers) throws IOException {
@@ -162,13 +176,20 @@ final class JedisValkey implements Valkey {
     @Override
     public Optional<String> findAccount(Server server, String name) throws IOException {
         return call(server, READ, jedis -> Optional.ofNullable(jedis.aclGetUser(name)))
-                .map(user -> user.getKeys().replaceAll("^~|\\*$", ""));
+                .map(JedisValkey::describeAccess);
+    }
+
+    /** An account with other commands matches no wanted prefix, so the operator writes it again. */
+    private static String describeAccess(AccessControlUser user) {
+        String prefix = user.getKeys().replaceAll("^~|\\*$", "");
+        boolean usual = Set.copyOf(List.of(user.getCommands().split(" "))).equals(Set.copyOf(COMMANDS));
+        return usual ? prefix : prefix + " with other commands";
     }
 
     @Override
     public void putAccount(Server server, Login login, String keyPrefix, Duration timeout) throws IOException {
         var rules = new ArrayList<>(List.of("reset", "on", ">" + login.password(), "~" + keyPrefix + "*"));
-        rules.addAll(List.of("+@read", "+@write", "+@connection", "-@dangerous", "+cluster|slots", "+cluster|shards"));
+        rules.addAll(COMMANDS);
         call(server, timeout, jedis -> jedis.aclSetUser(login.name(), rules.toArray(String[]::new)));
     }
 

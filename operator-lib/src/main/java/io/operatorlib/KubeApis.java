@@ -2,6 +2,7 @@ package io.operatorlib;
 
 import io.kubernetes.client.openapi.ApiClient;
 import io.operatorlib.internal.kube.ClientJavaKubeApi;
+import io.operatorlib.internal.kube.TestCallers;
 import io.operatorlib.spi.KubeApi;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,9 +15,13 @@ public final class KubeApis {
      * The cluster that kubectl would use here: that of the files in {@code KUBECONFIG}, or else of
      * {@code ~/.kube/config}, or else that of the pod's service account. Credentials are renewed before they expire.
      *
-     * @throws IllegalStateException if there is none, or its settings cannot be used; the message names the field
+     * <p>A test must name its cluster, for example with {@link #fromKubeconfig}.
+     *
+     * @throws IllegalStateException if there is none, or its settings cannot be used; the message names the field. Also if a test
+     *     framework such as JUnit has called this thread's code.
      */
     public static KubeApi fromEnvironment() {
+        TestCallers.refuse();
         return ClientJavaKubeApi.fromEnvironment();
     }
 

@@ -40,7 +40,7 @@ public final class OperatorEnvironment {
      * The environment of this process: the cluster that {@link KubeApis#fromEnvironment} finds, and the machine's clock,
      * threads and randomness. The {@linkplain #clusterName(String) name of the cluster} is that in the variable {@code OPERATORLIB_CLUSTER}.
      *
-     * @throws IllegalStateException if there is no cluster, or its kubeconfig cannot be used
+     * @throws IllegalStateException if there is no cluster, if its kubeconfig cannot be used, or in a test
      */
     public static OperatorEnvironment detect() {
         return of(KubeApis.fromEnvironment()).clusterName(ClusterName.readVariable());

@@ -11,6 +11,7 @@ import io.operatorlib.KubeApis;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.RunningOperator;
 import io.operatorlib.internal.kube.ClusterName;
+import io.operatorlib.internal.kube.TestCallers;
 import io.operatorlib.internal.log.Loggers;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Scheduler;
@@ -82,6 +83,7 @@ public final class OperatorProcess {
 
     /** Reads the kubeconfig in the background, while metrics and logging start. */
     private static FutureTask<KubeApi> connect(Scheduler scheduler) {
+        TestCallers.refuse(); // the other thread cannot see a test
         var connecting = new FutureTask<>(KubeApis::fromEnvironment);
         scheduler.fork("connect", connecting);
         return connecting;

@@ -12,6 +12,7 @@ import io.operatorlib.Shard;
 import io.operatorlib.admission.AdmissionWebhook;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.internal.kube.TestCallers;
 import io.operatorlib.leader.LeaderElection;
 import io.operatorlib.spi.KubeApi;
 import io.operatorlib.spi.Tracing;
@@ -40,13 +41,19 @@ import org.springframework.core.env.Environment;
 public class OperatorAutoConfiguration {
     OperatorAutoConfiguration() {}
 
-    /** The API client: that of the application's {@link ApiClient}, if it has one. */
+    /**
+     * The API client: that of the application's {@link ApiClient}, if it has one. In a test only a named kubeconfig counts,
+     * because such a bean usually has the default configuration.
+     */
     @Bean
     @ConditionalOnMissingBean
     KubeApi kubeApi(OperatorProperties properties, ObjectProvider<ApiClient> client) {
         Path kubeconfig = properties.kubeconfig();
         if (kubeconfig != null) {
             return KubeApis.fromKubeconfig(kubeconfig);
+        }
+        if (TestCallers.isTest()) {
+            return new NoCluster();
         }
         ApiClient own = client.getIfUnique();
         return own == null ? KubeApis.fromEnvironment() : KubeApis.of(own);

@@ -35,7 +35,7 @@ public final class OperatorLifecycle implements SmartLifecycle {
         this.shutdownTimeout = shutdownTimeout;
     }
 
-    /** The running operator; empty before the application has started, and after it was stopped. */
+    /** The running operator; empty before the application has started, after it was stopped, and in a test that names no cluster. */
     public Optional<RunningOperator> operator() {
         return Optional.ofNullable(running);
     }
@@ -58,11 +58,16 @@ public final class OperatorLifecycle implements SmartLifecycle {
     }
 
     List<String> problems() {
-        return operator().map(RunningOperator::problems).orElse(List.of("the operator does not run"));
+        String why = environment.kubeApi() instanceof NoCluster ? NoCluster.ADVICE : "the operator does not run";
+        return operator().map(RunningOperator::problems).orElse(List.of(why));
     }
 
     @Override
     public void start() {
+        if (environment.kubeApi() instanceof NoCluster) {
+            LOG.warn("not started operator={} reason={}", operator.name(), NoCluster.ADVICE);
+            return;
+        }
         running = operator.serve(environment);
         if (keepAlive) {
             ended = keepJvmAlive();

@@ -23,7 +23,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param crdPolicy what to do about the CRDs at startup
  * @param leaderElection whether replicas elect a leader, with a Lease of the operator's name
  * @param httpPort the port of the operator's own server for probes and metrics; by default it has none
- * @param kubeconfig the kubeconfig to use; by default that of kubectl, or the pod's service account
+ * @param kubeconfig the kubeconfig to use; by default that of kubectl, or the pod's service account, and in a test none
  * @param shutdownTimeout how long running reconciles may take to end when the application stops
  */
 @ConfigurationProperties("operatorlib")

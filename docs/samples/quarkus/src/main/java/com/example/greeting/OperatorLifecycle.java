@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.operatorlib.Operator;
 import io.operatorlib.OperatorEnvironment;
 import io.operatorlib.RunningOperator;
+import io.quarkus.arc.profile.UnlessBuildProfile;
 import io.quarkus.runtime.Shutdown;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.inject.Produces;
@@ -17,11 +18,13 @@ import org.eclipse.microprofile.health.Readiness;
 // region quarkus
 @Startup
 @Singleton
+@UnlessBuildProfile("test")
 class OperatorLifecycle {
     private final RunningOperator running;
 
     OperatorLifecycle(Operator operator, MeterRegistry registry) {
-        running = operator.withoutHttpServer().serve(OperatorEnvironment.detect().meterRegistry(registry));
+        running =
+                operator.withoutHttpServer().serve(OperatorEnvironment.detect().meterRegistry(registry));
     }
 
     @Shutdown

@@ -3,6 +3,7 @@ package io.operatorlib.testing.cluster;
 import io.operatorlib.testing.cluster.internal.process.Folders;
 import io.operatorlib.testing.cluster.process.ImageCatalog;
 import io.operatorlib.testing.cluster.process.LocalImage;
+import io.operatorlib.testing.internal.local.DefaultClients;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,6 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
@@ -17,7 +20,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Implements {@link WithLocalCluster}. A cluster is kept in JUnit's store of its test or class, which closes it. */
-final class LocalClusterExtension implements ParameterResolver {
+final class LocalClusterExtension implements BeforeAllCallback, BeforeEachCallback, ParameterResolver {
 
     private static final ExtensionContext.Namespace CLUSTERS =
             ExtensionContext.Namespace.create(LocalClusterExtension.class);
@@ -26,6 +29,20 @@ final class LocalClusterExtension implements ParameterResolver {
     @Override
     public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
         return ExtensionContextScope.TEST_METHOD;
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) throws IOException {
+        blockDefaultClients(context);
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) throws IOException {
+        blockDefaultClients(context);
+    }
+
+    private static void blockDefaultClients(ExtensionContext context) throws IOException {
+        context.getStore(CLUSTERS).put(DefaultClients.class, DefaultClients.block("cluster.kubeconfigText()"));
     }
 
     @Override

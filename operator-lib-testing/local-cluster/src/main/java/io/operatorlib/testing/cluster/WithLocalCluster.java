@@ -24,6 +24,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>The nearest annotation counts: that of the method, of its class, or of an enclosing class. The cluster starts when it is
  * first needed, and is closed after that method or class. Clusters share nothing, so tests can run in parallel.
+ *
+ * <p>While that method or class runs, a client with the default configuration gets an error instead of the cluster of the user's
+ * kubeconfig. That holds for the whole JVM.
  */
 @Documented
 @Inherited

@@ -3,5 +3,6 @@ command: [java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", -cp, "lib/*", io.
 setup: [crd.yaml]
 steps:
   - apply: page.yaml
+  - wait: Deployment/hello exists
   - delete: page.yaml
 parallel: 1 # it listens on port 8080

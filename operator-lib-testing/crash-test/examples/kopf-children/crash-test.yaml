@@ -3,3 +3,4 @@ command: [kopf, run, --all-namespaces, example.py]
 setup: [crds]
 steps:
   - apply: object.yaml
+  - wait: Pod/a-* exists

@@ -1,6 +1,5 @@
 command: [kopf, run, --all-namespaces, --verbose, status.py]
 setup: [crd.yaml]
-proveSteps: true
 steps:
   - apply: gadget.yaml
   - wait: Gadget/a status.phase=Ready

@@ -3,5 +3,7 @@ command: [ray-operator, --leader-election-namespace=default, --metrics-addr=0, "
 setup: [crds]
 steps:
   - apply: cluster.yaml
+  - wait: RayCluster/ray status.desiredWorkerReplicas=2
   - apply: smaller.yaml
+  - wait: RayCluster/ray status.desiredWorkerReplicas=1
   - delete: cluster.yaml

@@ -5,3 +5,4 @@ steps:
   - apply: group.yaml
   - wait: LeaderWorkerSet/g condition=Available
   - deleteChild: Service/g
+  - wait: Service/g exists

@@ -4,4 +4,5 @@ command: [prometheus-operator, "--web.listen-address=127.0.0.1:{port}", "--prome
 setup: [crds]
 steps:
   - apply: alertmanager.yaml
+  - wait: StatefulSet/alertmanager-main exists
   - delete: alertmanager.yaml

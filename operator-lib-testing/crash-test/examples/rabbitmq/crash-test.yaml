@@ -5,3 +5,4 @@ steps:
   - apply: cluster.yaml
   - wait: RabbitmqCluster/r condition=ReconcileSuccess
   - apply: reconfigured.yaml
+  - wait: ConfigMap/r-server-conf data.userDefinedConfiguration.conf=*channel_max*200*

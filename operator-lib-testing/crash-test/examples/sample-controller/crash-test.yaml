@@ -3,5 +3,7 @@ command: [sample-controller, -kubeconfig, "{kubeconfig}"]
 setup: [crds]
 steps:
   - apply: foo.yaml
+  - wait: Deployment/example-foo spec.replicas=1
   - apply: larger.yaml
+  - wait: Deployment/example-foo spec.replicas=3
   - delete: foo.yaml

@@ -19,7 +19,7 @@ spec:
               type: object
               required: [plan, contactSecret]
               properties: {plan: {type: string}, contactSecret: {type: string}}
-            status: {type: object, properties: {account: {type: integer}}}
+            status: {type: object, properties: {account: {type: integer}, plan: {type: string}}}
 ---
 apiVersion: v1
 kind: Secret

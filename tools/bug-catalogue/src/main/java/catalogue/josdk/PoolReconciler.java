@@ -35,7 +35,7 @@ public final class PoolReconciler implements Reconciler<PoolReconciler.Pool> {
 
     public record Spec(int size) {}
 
-    public record Status(List<Condition> conditions) {}
+    public record Status(List<Condition> conditions, int size) {}
 
     public record Condition(String type, String status, String lastTransitionTime) {}
 
@@ -66,11 +66,11 @@ public final class PoolReconciler implements Reconciler<PoolReconciler.Pool> {
                     } else {
                         scaleByName(pool, client);
                     }
-                    if (pool.getStatus() == null || variant.has(Bug.TIMESTAMP_LOOP)) {
-                        var provisioned = new Condition(
-                                "Provisioned", "True", Instant.now().toString());
-                        Kube.writeStatus(pool, new Status(List.of(provisioned)), client);
-                    }
+                    List<Condition> conditions = pool.getStatus() == null || variant.has(Bug.TIMESTAMP_LOOP)
+                            ? List.of(new Condition(
+                                    "Provisioned", "True", Instant.now().toString()))
+                            : pool.getStatus().conditions();
+                    Kube.writeStatus(pool, new Status(conditions, pool.getSpec().size()), client);
                 });
         return UpdateControl.noUpdate();
     }

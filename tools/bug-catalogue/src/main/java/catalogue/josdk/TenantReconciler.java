@@ -38,7 +38,7 @@ public abstract class TenantReconciler implements Reconciler<TenantReconciler.Te
 
     public record Spec(String plan, String contactSecret) {}
 
-    public record Status(int account) {}
+    public record Status(int account, String plan) {}
 
     private final Variant variant;
     private final Billing billing;
@@ -83,7 +83,7 @@ public abstract class TenantReconciler implements Reconciler<TenantReconciler.Te
         if (stored == null || !stored.getData().equals(entry.getData())) {
             client.resource(entry).forceConflicts().serverSideApply();
         }
-        Kube.writeStatus(tenant, new Status(account), client);
+        Kube.writeStatus(tenant, new Status(account, tenant.getSpec().plan()), client);
     }
 
     void remove(Tenant tenant, KubernetesClient client) {

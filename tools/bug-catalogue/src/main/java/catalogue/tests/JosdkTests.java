@@ -36,9 +36,9 @@ class JosdkTests {
     /** The example waits for the status after each apply. */
     private static String status(Variant variant, boolean edited) {
         return switch (variant.host()) {
-            case TENANT -> "Tenant/a status.account=*";
+            case TENANT -> "Tenant/a status.plan=" + (edited ? "large" : "small");
             case BINDING -> "Binding/a status.suffix=" + (edited ? "second" : "first");
-            case POOL -> "Pool/a condition=Provisioned";
+            case POOL -> "Pool/a status.size=" + (edited ? 2 : 1);
             default -> throw new IllegalArgumentException(variant.host() + " is not on JOSDK");
         };
     }

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
  *         .setup(Path.of("k8s/crd.yaml"))
  *         .apply(Path.of("k8s/shop.yaml")).waitFor("Shop/a condition=Ready")
  *         .delete(Path.of("k8s/shop.yaml"))
- *         .proveSteps()
  *         .trials();
  * }</pre>
  *
@@ -33,7 +32,11 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
  * Each run has a new simulated cluster and new fixtures, and several run at a time.
  *
  * <p><b>Guarantees.</b> A killed operator cannot reach the API server, even if its threads live on. Code of the test that
- * hangs does not hang the test. A search that has tested too little fails.
+ * hangs does not hang the test. A search that has tested too little fails, and so does a step that nothing proves. A step is
+ * proven by a {@linkplain #waitFor wait} or a {@linkplain #check check} that was false before it, and a
+ * {@linkplain #delete deletion} when its objects are gone. While the trials run, a client with the default configuration
+ * cannot reach the cluster of the user's kubeconfig, and its request fails the test. Reports, logs and messages show neither
+ * the values of Secrets nor those of {@link #env}.
  *
  * <p><b>Limits.</b> With {@link #of}, static fields and files survive a crash, and webhooks are left out. The builder is
  * not thread-safe, and its methods throw an unchecked exception for a wrong argument.
@@ -186,22 +189,18 @@ public final class CrashTests {
     }
 
     /**
-     * States in Java what the last step must achieve, with and without faults. The assertion is called when the operator
-     * has settled, and again while it throws and the operator may still retry. So it must change nothing.
+     * States in Java what the last step must achieve, with and without faults. The assertion is called before the step, when
+     * the operator has settled, and again while it throws and the operator may still retry. So it must neither change
+     * anything nor wait.
      */
     public CrashTests check(String name, ThrowingConsumer<Run> assertion) {
         scenario.check(name, adapt(assertion));
         return this;
     }
 
-    /**
-     * Fails the test unless the runs without faults prove every step. A step is proven by a {@linkplain #waitFor wait} or a
-     * {@linkplain #check check} that was false before it, so a check may also be called before its step. A
-     * {@linkplain #delete deletion} is proven when its objects are gone. Without this call, the result only names the
-     * unproven steps.
-     */
+    /** Has no effect, because every step must be proven. */
     public CrashTests proveSteps() {
-        return set("proveSteps", "true");
+        return this;
     }
 
     /**

@@ -13,6 +13,7 @@ import io.operatorlib.spi.ApiRequest.Method;
 import io.operatorlib.spi.ApiWatch;
 import io.operatorlib.spi.KubeApi;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -246,7 +247,7 @@ class CrashTestsIT {
 
         assertThatThrownBy(ordering(CrashTestsIT::start).install(manifest)::trials)
                 .hasMessageContaining("lacks the permission to list configmaps")
-                .hasMessageContaining("wrote nothing");
+                .hasMessageContaining("nothing proves step 1");
         assertThat(folder.resolve("report.txt")).content().contains("left out: webhook orders.example.com");
     }
 
@@ -280,8 +281,9 @@ class CrashTestsIT {
         private Endless() {}
 
         public static void main(String[] arguments) {
+            PrintStream console = System.out;
             var _ = CrashTests.of(run -> {
-                        System.out.println("started with " + run.kubeconfigFile());
+                        console.println("started with " + run.kubeconfigFile());
                         return () -> {};
                     })
                     .step("nothing", _ -> {})
@@ -294,8 +296,7 @@ class CrashTestsIT {
     @Slow
     void aSignalEndsTheRunsAndDeletesTheirFiles() throws Exception {
         Path temporary = Files.createDirectory(folder.resolve("tmp"));
-        try (var jvm = Command.java(
-                        Endless.class, "-Djava.io.tmpdir=" + temporary, "-Doperatorlib.crashtest.verbose=true")
+        try (var jvm = Command.java(Endless.class, "-Djava.io.tmpdir=" + temporary)
                 .in(folder)
                 .start()) {
             jvm.awaitLine("started");

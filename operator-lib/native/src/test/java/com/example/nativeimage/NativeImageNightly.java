@@ -105,13 +105,12 @@ class NativeImageNightly {
                 print(Command.of(WEBSITE, "manifest", "--image=localhost/website:1")) + "---\n"
                         + print(Command.of(WEBSITE, "crds")));
 
-        System.out.println(
-                Command.of(Checkout.file("tools/crash-test"), WEBSITE, "--install", "install.yaml", "--prove-steps")
-                        .with("--apply", example, "--wait", "Website/hello condition=Ready", "--delete", example)
-                        .env("BUILT", "yes")
-                        .in(folder)
-                        .run(Duration.ofMinutes(20))
-                        .successful());
+        System.out.println(Command.of(Checkout.file("tools/crash-test"), WEBSITE, "--install", "install.yaml")
+                .with("--apply", example, "--wait", "Website/hello condition=Ready", "--delete", example)
+                .env("BUILT", "yes")
+                .in(folder)
+                .run(Duration.ofMinutes(20))
+                .successful());
     }
 
     @ParameterizedTest

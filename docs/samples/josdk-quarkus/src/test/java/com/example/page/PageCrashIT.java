@@ -19,7 +19,6 @@ class PageCrashIT {
                 .apply(Path.of("k8s/page-edited.yaml"))
                 .waitFor("ConfigMap/a data.text=Welcome")
                 .delete(Path.of("k8s/page.yaml"))
-                .proveSteps()
                 .userActions()
                 .trials();
     }

@@ -20,7 +20,6 @@ class HostCrashIT {
                 .check("one entry", run -> run.fixture(FakeDns.class).assertEntries(Map.of("a.default", "192.0.2.1")))
                 .delete(Path.of("k8s/host.yaml"))
                 .check("no entry", run -> run.fixture(FakeDns.class).assertEntries(Map.of()))
-                .proveSteps()
                 .trials();
     }
     // endregion

@@ -32,7 +32,6 @@ class ShopCrashTest {
                 .waitFor("Shop/a status.currency=EUR")
                 .delete(Path.of("k8s/shop.yaml"))
                 .check("no account", run -> run.fixture(FakeBilling.class).assertAccounts(0))
-                .proveSteps()
                 .userActions()
                 .trials();
     }

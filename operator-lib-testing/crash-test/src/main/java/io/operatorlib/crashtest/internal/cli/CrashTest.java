@@ -6,6 +6,7 @@ import io.operatorlib.crashtest.internal.report.Report;
 import io.operatorlib.crashtest.internal.report.ReportFolder;
 import io.operatorlib.crashtest.internal.report.UpgradeReport;
 import io.operatorlib.crashtest.internal.run.Run;
+import io.operatorlib.crashtest.internal.run.Secrets;
 import io.operatorlib.crashtest.internal.scenario.CannotTestException;
 import io.operatorlib.crashtest.internal.scenario.Fault;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
@@ -37,6 +38,7 @@ public final class CrashTest {
 
     private final PrintWriter out;
     private final PrintWriter err;
+    private final Secrets secrets = new Secrets();
     private volatile boolean cancelled;
 
     CrashTest(PrintWriter out, PrintWriter err) {
@@ -102,19 +104,17 @@ public final class CrashTest {
             return testUpgrade(Upgrade.read(settings, options.directory(), System.getenv()), options);
         }
         Scenario scenario = reader.read();
+        secrets.addScenario(scenario, System.getenv());
         List<List<Fault>> only = options.only.stream().map(Fault::parse).toList();
         scenario.requirePlaceFor(only);
-        var reports = ReportFolder.prepare(options.report);
-        Results results = new Search(
-                        scenario,
-                        plan -> Run.play(scenario, plan, () -> cancelled),
-                        line -> err.println(Escape.terminal(line)))
-                .run(only);
-        var replay =
-                new ReplayCommand(arguments, System.getProperty("crashtest.command", "crash-test"), System.getenv());
+        var reports = ReportFolder.prepare(options.report, secrets);
+        Results results =
+                new Search(scenario, plan -> Run.play(scenario, plan, secrets, () -> cancelled), this::print).run(only);
+        var replay = new ReplayCommand(
+                arguments, System.getProperty("crashtest.command", "crash-test"), options.passesValues());
         var report = new Report(scenario, results, trial -> replay.write(trial.name()));
         err.println();
-        out.print(report.text());
+        out.print(secrets.conceal(report.text()));
         out.flush();
         reports.write(report);
         err.println("Details: " + options.report.resolve("report.html"));
@@ -130,11 +130,13 @@ public final class CrashTest {
         if (!options.only.isEmpty()) {
             return fail("an upgrade test injects no faults; remove --only");
         }
-        var reports = ReportFolder.prepare(options.report);
-        var results = UpgradeResults.test(upgrade, () -> cancelled, err::println);
+        var reports = ReportFolder.prepare(options.report, secrets);
+        secrets.addScenario(upgrade.earlier(), System.getenv());
+        secrets.addScenario(upgrade.today(), System.getenv());
+        var results = UpgradeResults.test(upgrade, secrets, () -> cancelled, this::print);
         var report = new UpgradeReport(upgrade, results);
         err.println();
-        out.print(report.text());
+        out.print(secrets.conceal(report.text()));
         out.flush();
         reports.write(report);
         err.println("Details: " + options.report.resolve("report.html"));
@@ -143,7 +145,11 @@ public final class CrashTest {
     }
 
     private int fail(String message) {
-        err.println("crash-test: " + Escape.terminal(message));
+        print("crash-test: " + message);
         return CANNOT_TEST;
+    }
+
+    private void print(String message) {
+        err.println(Escape.terminal(secrets.conceal(message)));
     }
 }

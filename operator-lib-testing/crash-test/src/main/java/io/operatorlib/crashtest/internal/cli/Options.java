@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
                 + " and reports the faults that leave a wrong state.%n",
         footer = {
             "%nExample:",
-            "  crash-test ./bin/manager --install install.yaml --prove-steps \\",
+            "  crash-test ./bin/manager --install install.yaml \\",
             "    --apply db.yaml --wait 'Database/db condition=Ready' --delete db.yaml",
             "%nA scenario file with the key upgrade tests an upgrade from an earlier release instead.",
             "%nExit codes: 0 no wrong state, 1 wrong states, 2 the test could not be carried out."
@@ -244,9 +244,14 @@ final class Options {
     @Option(
             order = 28,
             names = "--prove-steps",
-            description = "Require a wait for each step that is false before the step, and that deletions end.")
+            description = "Has no effect: every step needs a wait that is false before it, or is a deletion.")
     void proveSteps(boolean wanted) {
         settings.addProperty("proveSteps", wanted);
+    }
+
+    /** Whether the command line has variables or arguments for the operator. */
+    boolean passesValues() {
+        return !env.isEmpty() || command.size() > 1;
     }
 
     /** The base of the settings' relative paths. */

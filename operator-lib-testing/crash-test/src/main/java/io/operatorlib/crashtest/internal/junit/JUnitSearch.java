@@ -1,13 +1,16 @@
 package io.operatorlib.crashtest.internal.junit;
 
+import com.google.common.base.Throwables;
 import io.operatorlib.crashtest.internal.report.Report;
 import io.operatorlib.crashtest.internal.report.ReportFolder;
 import io.operatorlib.crashtest.internal.run.Run;
+import io.operatorlib.crashtest.internal.run.Secrets;
 import io.operatorlib.crashtest.internal.scenario.CannotTestException;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.crashtest.internal.scenario.ScenarioBuilder;
 import io.operatorlib.crashtest.internal.search.Results;
 import io.operatorlib.crashtest.internal.search.Search;
+import io.operatorlib.testing.internal.local.DefaultClients;
 import io.operatorlib.testing.internal.local.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -43,28 +47,40 @@ public final class JUnitSearch {
                 .orElseGet(() -> newFolder(factory.orElse("report").replace('#', '.')));
         String replay = factory.map(test -> ShellWords.quote(select(test, builder)) + " ")
                 .orElse("");
+        var secrets = new Secrets();
+        var progress = new Progress(secrets, builder.verbose());
         try (var shutdown = new Shutdown()) {
             Scenario scenario = builder.build();
-            var reports = ReportFolder.prepare(folder);
+            secrets.addScenario(scenario, System.getenv());
+            var reports = ReportFolder.prepare(folder, secrets);
             Results results;
-            try (var logs = new RunLogs(folder.resolve("logs"), builder.verbose())) {
+            try (var logs = new RunLogs(folder.resolve("logs"), secrets, builder.verbose());
+                    var defaults = DefaultClients.block("run.kubeconfig()")) {
+                BooleanSupplier cancelled = () -> {
+                    defaults.refusal().ifPresent(why -> {
+                        throw new CannotTestException(why);
+                    });
+                    return shutdown.hasBegun();
+                };
                 results = new Search(
-                                scenario,
-                                logs.capture(plan -> Run.play(scenario, plan, shutdown::hasBegun)),
-                                new Progress(builder.verbose()))
+                                scenario, logs.capture(plan -> Run.play(scenario, plan, secrets, cancelled)), progress)
                         .run(builder.only());
             }
             var report = new Report(scenario, results, trial -> replay + "\"-D" + ONLY + "=" + trial.name() + "\"");
             reports.write(report);
             var verdicts = new Verdicts(
-                    report, "Details: " + folder.resolve("report.html").toUri());
-            Progress.print(verdicts.summary());
+                    report, secrets, "Details: " + folder.resolve("report.html").toUri());
+            progress.print(verdicts.summary());
             if (factory.isEmpty()) {
                 verdicts.requireNoFailure();
             }
             return verdicts.tests();
         } catch (CannotTestException e) {
-            throw new CannotTestException(Verdicts.forJava(String.valueOf(e.getMessage())), e);
+            String message = Verdicts.forJava(secrets.conceal(String.valueOf(e.getMessage())));
+            String causes = Throwables.getStackTraceAsString(e);
+            throw secrets.conceal(causes).equals(causes)
+                    ? new CannotTestException(message, e)
+                    : new CannotTestException(message);
         } catch (IOException e) {
             throw new CannotTestException(
                     "cannot write to " + folder + "; choose another folder with set(\"report\", ...)", e);

@@ -1,5 +1,6 @@
 package io.operatorlib.crashtest.internal.junit;
 
+import io.operatorlib.crashtest.internal.run.Secrets;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -7,10 +8,12 @@ import java.util.function.Consumer;
 final class Progress implements Consumer<String> {
     private static final Duration INTERVAL = Duration.ofMinutes(1);
 
+    private final Secrets secrets;
     private final boolean verbose;
     private long lastLine = System.nanoTime();
 
-    Progress(boolean verbose) {
+    Progress(Secrets secrets, boolean verbose) {
+        this.secrets = secrets;
         this.verbose = verbose;
     }
 
@@ -22,7 +25,7 @@ final class Progress implements Consumer<String> {
         }
     }
 
-    static void print(String text) {
-        System.out.println("crash-test: " + Verdicts.forJava(text));
+    void print(String text) {
+        System.out.println("crash-test: " + Verdicts.forJava(secrets.conceal(text)));
     }
 }

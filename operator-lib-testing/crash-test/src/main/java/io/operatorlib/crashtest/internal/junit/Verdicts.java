@@ -3,6 +3,7 @@ package io.operatorlib.crashtest.internal.junit;
 import io.operatorlib.crashtest.internal.report.Escape;
 import io.operatorlib.crashtest.internal.report.Report;
 import io.operatorlib.crashtest.internal.run.Activity;
+import io.operatorlib.crashtest.internal.run.Secrets;
 import io.operatorlib.crashtest.internal.scenario.ScenarioBuilder;
 import io.operatorlib.crashtest.internal.search.Results;
 import io.operatorlib.crashtest.internal.search.Trial;
@@ -19,7 +20,7 @@ import org.opentest4j.TestAbortedException;
  *
  * @param details the line that names the HTML report
  */
-record Verdicts(Report report, String details) {
+record Verdicts(Report report, Secrets secrets, String details) {
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--(api-server real|[a-z]+)(?![\\w=-])");
 
     /** A failure shows so many events around the last fault or restart. The HTML report has all. */
@@ -42,7 +43,7 @@ record Verdicts(Report report, String details) {
         return DynamicTest.dynamicTest(name, () -> {
             failUnlessEmpty(failure);
             if (!whySkipped.isEmpty()) {
-                throw new TestAbortedException(whySkipped);
+                throw new TestAbortedException(secrets.conceal(whySkipped));
             }
         });
     }
@@ -57,7 +58,7 @@ record Verdicts(Report report, String details) {
 
     private void failUnlessEmpty(String failure) {
         if (!failure.isEmpty()) {
-            throw new AssertionError(forJava(failure) + details);
+            throw new AssertionError(forJava(secrets.conceal(failure)) + details);
         }
     }
 

@@ -208,7 +208,7 @@ public final class JvmOperator implements RunningOperator {
             try (operator) {
                 if (!askedForKubeconfig) {
                     failure = new CannotTestException(
-                            "the operator was started without run.kubeconfig(), and may have used another cluster. Create its client from that kubeconfig, at each start.");
+                            "the operator was started without run.kubeconfig(). Create its client from that kubeconfig, at each start.");
                 } else if (operator == null) {
                     failure = new CannotTestException(
                             "the code that starts the operator returned null; return what stops it, such as operator::stop");

@@ -44,7 +44,9 @@ final class LogTail {
 
     private synchronized void keep(String text) {
         tail.append(text);
-        tail.delete(0, Math.max(0, tail.length() - OperatorProcess.LOG_BYTES));
+        if (tail.length() > OperatorProcess.LOG_BYTES) {
+            tail.replace(0, tail.length() - OperatorProcess.LOG_BYTES, "...");
+        }
     }
 
     synchronized String text() {

@@ -185,8 +185,9 @@ public final class OperatorProcess implements RunningOperator {
     @Override
     public String log() throws IOException {
         try (var in = Files.newInputStream(log)) {
-            in.skipNBytes(Math.max(0, Files.size(log) - LOG_BYTES));
-            return new String(in.readNBytes(LOG_BYTES), StandardCharsets.UTF_8);
+            long omitted = Math.max(0, Files.size(log) - LOG_BYTES);
+            in.skipNBytes(omitted);
+            return (omitted > 0 ? "..." : "") + new String(in.readNBytes(LOG_BYTES), StandardCharsets.UTF_8);
         }
     }
 

@@ -29,18 +29,14 @@ public final class ThreadOutput implements AutoCloseable {
     private static final ConsoleLoggers LOGGERS = new ConsoleLoggers();
     private static int open;
 
-    private final boolean echo;
     private volatile boolean closed;
 
     private record Route(ThreadOutput owner, OutputStream destination) {}
 
-    private ThreadOutput(boolean echo) {
-        this.echo = echo;
-    }
+    private ThreadOutput() {}
 
-    /** @param echo whether the console still gets the diverted output */
-    public static synchronized ThreadOutput open(boolean echo) {
-        if (open++ == 0 && !echo) { // an echo could pass two routers, and be logged twice
+    public static synchronized ThreadOutput open() {
+        if (open++ == 0) {
             LOGGERS.filterHandlers(Router::take);
             LOGGERS.wrapAppenders(own -> new Router(new PrintStream(own, false, Charset.defaultCharset())));
         }
@@ -50,7 +46,7 @@ public final class ThreadOutput implements AutoCloseable {
         if (!(System.err instanceof Router)) {
             System.setErr(new Router(System.err));
         }
-        return new ThreadOutput(echo);
+        return new ThreadOutput();
     }
 
     /** Diverts this thread, and the threads that it creates from now on. */
@@ -138,7 +134,7 @@ public final class ThreadOutput implements AutoCloseable {
             return take(bytes, 0, bytes.length);
         }
 
-        /** Writes to the thread's destination, and returns whether that is enough. */
+        /** Writes to the thread's destination, and returns whether it has one. */
         private static boolean take(byte[] bytes, int offset, int length) {
             Route route = route();
             if (route == null) {
@@ -146,7 +142,7 @@ public final class ThreadOutput implements AutoCloseable {
             }
             try {
                 route.destination().write(bytes, offset, length);
-                return !route.owner().echo;
+                return true;
             } catch (IOException _) {
                 return false;
             }

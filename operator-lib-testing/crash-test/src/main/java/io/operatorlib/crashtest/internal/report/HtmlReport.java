@@ -2,6 +2,7 @@ package io.operatorlib.crashtest.internal.report;
 
 import io.operatorlib.crashtest.internal.run.Activity;
 import io.operatorlib.crashtest.internal.run.RunResult;
+import io.operatorlib.crashtest.internal.run.Secrets;
 import io.operatorlib.crashtest.internal.run.Symptom;
 import io.operatorlib.crashtest.internal.search.Finding;
 import io.operatorlib.crashtest.internal.search.Results;
@@ -12,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** One HTML page without scripts or other files. */
-final class HtmlReport {
+record HtmlReport(Secrets secrets) {
     static final String HEAD = """
             <!DOCTYPE html>
             <html lang="en"><head><meta charset="utf-8"/><title>crash-test report</title>
@@ -33,9 +34,7 @@ final class HtmlReport {
             </style></head><body>
             """;
 
-    private HtmlReport() {}
-
-    static String render(Report report) {
+    String render(Report report) {
         Results results = report.results();
         var out = new StringBuilder(HEAD).append(tag("h1", "crash-test report")).append(tag("p", report.summary()));
         if (!report.obstacle().isEmpty()) {
@@ -70,7 +69,7 @@ final class HtmlReport {
         return out.append("</body></html>\n").toString();
     }
 
-    private static String section(Report report, String label, Finding finding) {
+    private String section(Report report, String label, Finding finding) {
         Trial.Evidence evidence = finding.evidence();
         Trial first = finding.trials().get(0);
         return "<section>" + tag("h2", label + evidence.headline())
@@ -104,7 +103,7 @@ final class HtmlReport {
                 : List.of(difference.field().toString(), value(difference.expected()), value(difference.actual()));
     }
 
-    private static String timelines(RunResult faultFree, RunResult failing, int firstStep) {
+    private String timelines(RunResult faultFree, RunResult failing, int firstStep) {
         var out = new StringBuilder("<table class=\"timeline\">")
                 .append(row("th", List.of("Without faults", "With the fault")));
         for (int step = Math.min(firstStep, failing.lastStep()); step <= failing.lastStep(); step++) {
@@ -118,11 +117,7 @@ final class HtmlReport {
         return out.append("</table>\n").toString();
     }
 
-    private static String run(RunResult run) {
-        return run(run, run.activity().log());
-    }
-
-    static String run(RunResult run, String log) {
+    String run(RunResult run) {
         Activity activity = run.activity();
         return activity.unsupported().stream()
                         .map(request -> tag("p", "Not supported in this run: " + request))
@@ -132,27 +127,27 @@ final class HtmlReport {
                         activity.timeline().stream()
                                 .map(Activity.Event::toString)
                                 .collect(Collectors.joining("\n")))
-                + details("Output of the operator", log);
+                + details("Output of the operator", activity.log());
     }
 
     private static String value(String text) {
         return text.isEmpty() ? "absent" : text;
     }
 
-    private static String table(List<String> head, Stream<List<String>> rows) {
+    private String table(List<String> head, Stream<List<String>> rows) {
         return "<table>" + row("th", head) + rows.map(cells -> row("td", cells)).collect(Collectors.joining())
                 + "</table>\n";
     }
 
-    private static String row(String tag, List<String> cells) {
+    private String row(String tag, List<String> cells) {
         return cells.stream().map(cell -> tag(tag, cell)).collect(Collectors.joining("", "<tr>", "</tr>"));
     }
 
-    private static String details(String title, String text) {
+    private String details(String title, String text) {
         return "<details>" + tag("summary", title) + tag("pre", text) + "</details>\n";
     }
 
-    static String tag(String name, String text) {
-        return "<" + name + ">" + Escape.markup(text) + "</" + name + ">\n";
+    String tag(String name, String text) {
+        return "<" + name + ">" + Escape.markup(secrets.conceal(text)) + "</" + name + ">\n";
     }
 }

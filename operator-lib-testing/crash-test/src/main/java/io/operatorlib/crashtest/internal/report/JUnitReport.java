@@ -1,5 +1,6 @@
 package io.operatorlib.crashtest.internal.report;
 
+import io.operatorlib.crashtest.internal.run.Secrets;
 import io.operatorlib.crashtest.internal.search.Finding;
 import io.operatorlib.crashtest.internal.search.Results;
 import io.operatorlib.crashtest.internal.search.Trial;
@@ -8,10 +9,8 @@ import java.time.Duration;
 import java.util.Objects;
 
 /** JUnit XML with one test case for each trial. Failures with the same cause share a class name. */
-final class JUnitReport {
-    private JUnitReport() {}
-
-    static String render(Report report) {
+record JUnitReport(Secrets secrets) {
+    String render(Report report) {
         Results results = report.results();
         int unfinished = results.interrupted() || !results.obstacle().isEmpty() ? 1 : 0;
         var out = new StringBuilder(open(
@@ -57,11 +56,11 @@ final class JUnitReport {
     }
 
     /** @param text the text report, which says what was not checked */
-    static String close(String text) {
-        return "  <system-out>" + Escape.markup(text) + "</system-out>\n</testsuite>\n";
+    String close(String text) {
+        return "  <system-out>" + escape(text) + "</system-out>\n</testsuite>\n";
     }
 
-    private static String remark(Trial trial) {
+    private String remark(Trial trial) {
         return switch (trial.verdict()) {
             case ERROR -> element("error", "the run could not be carried out", trial.detail());
             case NOT_REACHED, UNCONFIRMED, KNOWN ->
@@ -70,12 +69,16 @@ final class JUnitReport {
         };
     }
 
-    static String testCase(String group, String name, Duration took, String content) {
+    String testCase(String group, String name, Duration took, String content) {
         return "  <testcase classname=\"%s\" name=\"%s\" time=\"%s\">%s</testcase>\n"
-                .formatted(group, Escape.markup(name), BigDecimal.valueOf(took.toMillis(), 3), content);
+                .formatted(group, escape(name), BigDecimal.valueOf(took.toMillis(), 3), content);
     }
 
-    static String element(String tag, String message, String text) {
-        return "<%s message=\"%s\">%s</%s>".formatted(tag, Escape.markup(message), Escape.markup(text), tag);
+    String element(String tag, String message, String text) {
+        return "<%s message=\"%s\">%s</%s>".formatted(tag, escape(message), escape(text), tag);
+    }
+
+    private String escape(String text) {
+        return Escape.markup(secrets.conceal(text));
     }
 }

@@ -3,6 +3,7 @@ package io.operatorlib.crashtest.internal.report;
 import io.operatorlib.crashtest.internal.run.Activity;
 import io.operatorlib.crashtest.internal.run.ResourceStatus;
 import io.operatorlib.crashtest.internal.run.RunResult;
+import io.operatorlib.crashtest.internal.run.Secrets;
 import io.operatorlib.crashtest.internal.run.Symptom;
 import io.operatorlib.crashtest.internal.scenario.KnownFinding;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
@@ -114,13 +115,17 @@ public record Report(Scenario scenario, Results results, Function<Trial, String>
     }
 
     /** The new findings, as entries for the file of known findings. */
-    String entries() {
+    String entries(Secrets secrets) {
         return Stream.concat(
                         results.findings().stream()
                                 .map(each -> each.asKnown(each.evidence().headline())),
                         results.suspicions().stream()
                                 .map(each -> each.asKnown(
                                         "unconfirmed: " + each.evidence().headline())))
+                .map(entry -> new KnownFinding(
+                        secrets.conceal(entry.reason()),
+                        entry.faults(),
+                        entry.symptoms().stream().map(secrets::toPattern).toList()))
                 .map(KnownFinding::toYaml)
                 .collect(Collectors.joining());
     }
@@ -141,11 +146,6 @@ public record Report(Scenario scenario, Results results, Function<Trial, String>
     }
 
     String summary() {
-        List<Integer> unproven = results.baseline().unproven();
-        return countTrials() + (unproven.isEmpty() ? "" : " Unproven: " + scenario.describe(unproven) + ".");
-    }
-
-    private String countTrials() {
         int wrong = results.findings().size();
         int trials = results.trials().size();
         String counts = Stream.of(Verdict.values())

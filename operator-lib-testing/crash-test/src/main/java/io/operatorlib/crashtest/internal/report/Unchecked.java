@@ -54,9 +54,6 @@ final class Unchecked {
         if (results.count(Verdict.KNOWN) > 0) {
             gaps.add("what follows a known finding in its trial");
         }
-        if (!results.baseline().unproven().isEmpty() && !scenario.proveSteps()) {
-            gaps.add("whether the operator does its work in the unproven steps; proveSteps tells what each lacks");
-        }
         gaps.add("states in the middle of a step, extra restarts of pods, and restarts in the step that creates a pod");
         gaps.add(
                 "Events, Leases, endpoints, PersistentVolumes, CRDs, and the content of what built-in controllers create");

@@ -1,7 +1,6 @@
 package io.operatorlib.crashtest.internal.report;
 
 import io.operatorlib.crashtest.internal.run.RunResult;
-import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.crashtest.internal.upgrade.Upgrade;
 import io.operatorlib.crashtest.internal.upgrade.UpgradeResults;
 import io.operatorlib.internal.json.Durations;
@@ -11,9 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The reports of an upgrade test. */
 public record UpgradeReport(Upgrade upgrade, UpgradeResults results) {
@@ -61,14 +58,7 @@ public record UpgradeReport(Upgrade upgrade, UpgradeResults results) {
     private String summary() {
         String verdict =
                 !results.failures().isEmpty() ? "failed" : results.obstacle().isEmpty() ? "passed" : "is incomplete";
-        return "The upgrade test " + verdict + ", " + results.run().took().toSeconds() + " s."
-                + listUnproven("before", upgrade.earlier(), results.run().earlier())
-                + listUnproven("after", upgrade.today(), results.run().today());
-    }
-
-    private static String listUnproven(String when, Scenario release, @Nullable RunResult run) {
-        List<Integer> unproven = release.stepsExcept(run == null ? Set.of() : run.proven());
-        return unproven.isEmpty() ? "" : " Unproven " + when + " the upgrade: " + release.describe(unproven) + ".";
+        return "The upgrade test " + verdict + ", " + results.run().took().toSeconds() + " s.";
     }
 
     private Map<String, RunResult> runs() {
@@ -78,34 +68,32 @@ public record UpgradeReport(Upgrade upgrade, UpgradeResults results) {
         return runs;
     }
 
-    String html(String text) {
+    String html(HtmlReport html, String text) {
         var out = new StringBuilder(HtmlReport.HEAD)
-                .append(HtmlReport.tag("h1", "crash-test report"))
-                .append(HtmlReport.tag("pre", text));
-        runs().forEach((release, run) -> out.append(HtmlReport.tag("h2", release))
-                .append(HtmlReport.run(
-                        run, results.run().secrets().conceal(run.activity().log()))));
+                .append(html.tag("h1", "crash-test report"))
+                .append(html.tag("pre", text));
+        runs().forEach((release, run) -> out.append(html.tag("h2", release)).append(html.run(run)));
         return out.append("</body></html>\n").toString();
     }
 
-    String junit() {
+    String junit(JUnitReport junit) {
         Duration took = results.run().took();
         var cases = new ArrayList<String>();
         for (UpgradeResults.Failure failure : results.failures()) {
-            cases.add(JUnitReport.testCase(
+            cases.add(junit.testCase(
                     TEST_CLASS,
                     failure.key(),
                     Duration.ZERO,
-                    JUnitReport.element("failure", failure.text(), failure.text())));
+                    junit.element("failure", failure.text(), failure.text())));
         }
         int errors = results.obstacle().isEmpty() ? 0 : 1;
-        cases.add(JUnitReport.testCase(
+        cases.add(junit.testCase(
                 TEST_CLASS,
                 "today's release takes over",
                 took,
-                errors == 0 ? "" : JUnitReport.element("error", "not tested", results.obstacle())));
+                errors == 0 ? "" : junit.element("error", "not tested", results.obstacle())));
         return JUnitReport.open(cases.size(), results.failures().size(), errors, 0, took)
                 + String.join("", cases)
-                + JUnitReport.close(text());
+                + junit.close(text());
     }
 }

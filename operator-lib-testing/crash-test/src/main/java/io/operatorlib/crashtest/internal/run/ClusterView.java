@@ -25,6 +25,7 @@ final class ClusterView {
 
     private final ClusterClient cluster;
     private final List<Ignore> ignored;
+    private final Secrets secrets;
     private final Map<ObjectId, String> settledUids = new HashMap<>();
     private long revision = -1;
     private List<JsonObject> objects = List.of();
@@ -33,7 +34,8 @@ final class ClusterView {
     private List<JsonObject> podsAtStartOfStep = List.of();
     private State state = new State(Map.of());
 
-    ClusterView(ClusterClient cluster, List<Ignore> ignored) {
+    ClusterView(ClusterClient cluster, List<Ignore> ignored, Secrets secrets) {
+        this.secrets = secrets;
         this.cluster = cluster;
         this.ignored = ignored;
     }
@@ -46,6 +48,7 @@ final class ClusterView {
         }
         revision = now;
         objects = cluster.objects();
+        secrets.addObjects(objects);
         State before = state;
         state = Normalizer.normalize(objects, ignored);
         return Stream.concat(state.changesSince(before).stream(), refreshPods().stream())

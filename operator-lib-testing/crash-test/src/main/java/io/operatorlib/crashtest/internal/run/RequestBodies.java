@@ -63,7 +63,7 @@ final class RequestBodies {
         return List.copyOf(fields);
     }
 
-    private static JsonElement json(String body) {
+    static JsonElement json(String body) {
         try {
             return JsonParser.parseString(body);
         } catch (JsonParseException _) {

@@ -49,7 +49,13 @@ public final class Run {
 
     private boolean actionPlayed;
 
-    private Run(Scenario scenario, RunPlan plan, BooleanSupplier cancelled, Testbed testbed, Traffic traffic) {
+    private Run(
+            Scenario scenario,
+            RunPlan plan,
+            Secrets secrets,
+            BooleanSupplier cancelled,
+            Testbed testbed,
+            Traffic traffic) {
         ClusterClient cluster = testbed.cluster().client();
         this.scenario = scenario;
         this.plan = plan;
@@ -58,14 +64,19 @@ public final class Run {
         this.player = new StepPlayer(testbed.cluster());
         this.proofs = new StepProofs(scenario, player, testbed);
         this.injector = new Injector(plan.faults(), testbed.proxy(), traffic, testbed.operator(), cluster);
-        this.view = new ClusterView(cluster, scenario.ignored());
+        this.view = new ClusterView(cluster, scenario.ignored(), secrets);
         this.supervisor =
                 new Supervisor(scenario.waits(), plan.isReference(), cancelled, testbed, traffic, injector, view);
+        secrets.addVariables(testbed.variables());
+        secrets.record(testbed.proxy());
         injector.install();
     }
 
-    /** @throws CancellationException soon after {@code cancelled} has become true */
-    public static RunResult play(Scenario scenario, RunPlan plan, BooleanSupplier cancelled)
+    /**
+     * @param secrets gets those of this run; the result shows them
+     * @throws CancellationException soon after {@code cancelled} has become true
+     */
+    public static RunResult play(Scenario scenario, RunPlan plan, Secrets secrets, BooleanSupplier cancelled)
             throws IOException, InterruptedException {
         Supervisor.check(cancelled);
         Path folder = Files.createTempDirectory("crash-test");
@@ -73,7 +84,7 @@ public final class Run {
             testbed.setUp();
             var traffic = new Traffic();
             traffic.record(testbed.proxy());
-            return playOn(testbed, traffic, scenario, plan, cancelled);
+            return playOn(testbed, traffic, scenario, plan, secrets, cancelled);
         } finally {
             Folders.delete(folder);
         }
@@ -81,26 +92,27 @@ public final class Run {
 
     /** @param testbed is set up, and its traffic is being recorded */
     static RunResult playOn(
-            Testbed testbed, Traffic traffic, Scenario scenario, RunPlan plan, BooleanSupplier cancelled)
+            Testbed testbed,
+            Traffic traffic,
+            Scenario scenario,
+            RunPlan plan,
+            Secrets secrets,
+            BooleanSupplier cancelled)
             throws IOException, InterruptedException {
-        return new Run(scenario, plan, cancelled, testbed, traffic).playSteps();
+        return new Run(scenario, plan, secrets, cancelled, testbed, traffic).playSteps();
     }
 
     private RunResult playSteps() throws IOException, InterruptedException {
         var snapshots = new ArrayList<Snapshot>();
         var symptoms = new LinkedHashSet<Symptom>();
-        var achievement = new Achievement(scenario, testbed, supervisor, view, traffic);
         String obstacle = "";
         for (int step = 0; step <= scenario.steps().size(); step++) {
             try {
                 cutShort = injector.keepsDown();
                 act(step);
                 symptoms.addAll(plan.isReference() ? observe(step) : test(step));
-                if (plan.isReference() && step > 0 && !supervisor.crashLoop()) {
+                if (plan.isReference() && scenario.needsProofs() && step > 0 && !supervisor.crashLoop()) {
                     proofs.judge(step);
-                    if (!scenario.proveSteps()) {
-                        achievement.judge(step);
-                    }
                 }
                 if (symptoms.isEmpty() && hasActionAfter(step)) {
                     symptoms.addAll(playAction(snapshots));
@@ -122,7 +134,6 @@ public final class Run {
                 snapshots,
                 List.copyOf(symptoms),
                 obstacle,
-                proofs.proven(),
                 injector.injectedAll() || actionPlayed,
                 injector.mayBeAbsorbed(),
                 injector.writesBeforeFault(),
@@ -247,7 +258,7 @@ public final class Run {
                 supervisor.settle(plan.pause()); // the wait may be for an object whose changes are not watched
             }
         }
-        if (scenario.proveSteps() && step > 0) {
+        if (scenario.needsProofs() && step > 0) {
             awaitDeletion(step, begun);
         }
         awaitChecks(step, begun);

@@ -4,7 +4,6 @@ import io.operatorlib.crashtest.internal.scenario.Write;
 import io.operatorlib.testing.internal.state.Snapshot;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 
 /**
  * What happened in a run. A trial ends at the first step with a symptom.
@@ -12,7 +11,6 @@ import java.util.Set;
  * @param snapshots one for each step that was begun, from step 0
  * @param symptoms the most telling one first
  * @param obstacle why the run could not go on, or empty
- * @param proven the steps that a reference run has proven
  * @param injected whether all faults of the plan happened
  * @param absorbed whether the client library may have hidden the fault from the operator's code
  * @param writesBeforeFault how many accepted writes came before the last fault
@@ -22,7 +20,6 @@ public record RunResult(
         List<Snapshot> snapshots,
         List<Symptom> symptoms,
         String obstacle,
-        Set<Integer> proven,
         boolean injected,
         boolean absorbed,
         int writesBeforeFault,

@@ -7,26 +7,23 @@ import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.crashtest.internal.scenario.Step;
 import io.operatorlib.crashtest.internal.scenario.Wait;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Observes which steps a fault-free run proves. Used by one thread.
+ * Requires that a fault-free run proves each step. Used by one thread.
  *
  * <p><b>Guarantees.</b> A step is proven only if something that holds after it was false before it: a wait, a check, or the
  * absence of the objects that it deletes. A deletion that leaves one of its objects is never proven.
- *
- * <p><b>Limits.</b> Checks count only if the scenario requires proofs. Other tests do not expect a call before the step.
  */
 final class StepProofs {
     private final Scenario scenario;
     private final StepPlayer player;
     private final Testbed testbed;
-    private final Set<Integer> proven = new HashSet<>();
+    private final List<Integer> unproven = new ArrayList<>();
 
     /** The objects of each wait before the present step. */
     private final Map<Wait, List<JsonObject>> before = new HashMap<>();
@@ -48,25 +45,26 @@ final class StepProofs {
         before.clear();
         step.waits().forEach(wait -> player.read(wait).ifPresent(objects -> before.put(wait, objects)));
         hadObjectsToDelete = !player.undeleted(step).isEmpty();
-        checkFailedBefore =
-                scenario.proveSteps() && !testbed.code().failures(step.checks()).isEmpty();
+        checkFailedBefore = !testbed.code().failures(step.checks()).isEmpty();
     }
 
     /**
      * Judges a step whose waits and checks hold.
      *
-     * @throws CannotTestException after the last step, if the scenario requires proofs and one is missing
+     * @throws CannotTestException after the last step, if a step is unproven
      */
     void judge(int number) throws IOException {
         Step step = scenario.steps().get(number - 1);
-        if (player.undeleted(step).isEmpty() && (hadObjectsToDelete || checkFailedBefore || anyWaitWasFalse())) {
-            proven.add(number);
-        } else if (scenario.proveSteps() && excerpt.isEmpty()) {
-            excerpt = "The operator may have failed in step " + number + "."
-                    + Logs.excerpt(testbed.operator().log());
+        boolean proven =
+                player.undeleted(step).isEmpty() && (hadObjectsToDelete || checkFailedBefore || anyWaitWasFalse());
+        if (!proven) {
+            if (unproven.isEmpty()) {
+                excerpt = "The operator may have failed in step " + number + "."
+                        + Logs.excerpt(testbed.operator().log());
+            }
+            unproven.add(number);
         }
-        List<Integer> unproven = scenario.stepsExcept(proven);
-        if (scenario.proveSteps() && number == scenario.steps().size() && !unproven.isEmpty()) {
+        if (number == scenario.steps().size() && !unproven.isEmpty()) {
             throw new CannotTestException("nothing proves " + scenario.describe(unproven) + ".\n"
                     + unproven.stream().map(this::advise).collect(Collectors.joining()) + excerpt);
         }
@@ -88,9 +86,5 @@ final class StepProofs {
                 ? "Step " + number + " has no wait. State with --wait what the operator must achieve.\n"
                 : "What step " + number
                         + " waits for held before the step. Wait for something that the operator changes.\n";
-    }
-
-    Set<Integer> proven() {
-        return Set.copyOf(proven);
     }
 }

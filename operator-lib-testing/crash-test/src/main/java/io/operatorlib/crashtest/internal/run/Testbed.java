@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -30,12 +31,12 @@ import org.jspecify.annotations.Nullable;
 final class Testbed implements Closeable {
 
     private final Closer parts = Closer.create();
-    private final JosdkRetries josdk = new JosdkRetries();
     private final Launch launch;
     private final TestCluster cluster;
     private final Account account;
     private final ApiProxy proxy;
     private final TestCode code;
+    private final Map<String, String> variables;
     private final RunningOperator operator;
 
     /** Null for an operator in this JVM. */
@@ -72,10 +73,11 @@ final class Testbed implements Closeable {
                     : writeKubeconfig(folder.resolve("test-kubeconfig"), account.administratorToken());
             code = parts.register(new TestCode(ofTest, timeout));
             Launch prepared = code.prepare(launch);
+            variables = prepared.environment();
             JvmLaunch inJvm = launch.inJvm();
             if (inJvm != null) {
                 shipped = null;
-                operator = parts.register(new JvmOperator(josdk.observe(inJvm), code, folder, kubeconfig, timeout));
+                operator = parts.register(new JvmOperator(inJvm, code, folder, kubeconfig, timeout));
             } else {
                 var pod = parts.register(new OperatorPod(prepared, folder, kubeconfig, account::token));
                 var routes = parts.register(new WebhookRoutes(cluster, installation, pod));
@@ -155,8 +157,9 @@ final class Testbed implements Closeable {
                         : shipped.webhooks().problem() + ".");
     }
 
-    JosdkRetries josdk() {
-        return josdk;
+    /** The variables that the test gives the operator, with those that it has computed from this run's fixtures. */
+    Map<String, String> variables() {
+        return variables;
     }
 
     TestCode code() {

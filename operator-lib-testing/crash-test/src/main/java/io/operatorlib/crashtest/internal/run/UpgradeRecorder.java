@@ -10,7 +10,6 @@ import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.testing.apiproxy.ApiProxy;
 import io.operatorlib.testing.apiserver.Call;
 import io.operatorlib.testing.internal.state.Glob;
-import io.operatorlib.testing.internal.state.SecretValues;
 import io.operatorlib.testing.internal.upgrade.Disruption;
 import io.operatorlib.testing.internal.upgrade.RenamedSecrets;
 import io.operatorlib.testing.internal.upgrade.UpgradeComparison;
@@ -39,6 +38,7 @@ final class UpgradeRecorder {
 
     private final ClusterClient cluster;
     private final Predicate<JsonObject> installed;
+    private final Secrets secrets;
     private final Set<JsonObject> states = new LinkedHashSet<>();
     private final Map<String, List<Disruption>> refusedCrds = new TreeMap<>();
     private List<JsonObject> before = List.of();
@@ -47,7 +47,8 @@ final class UpgradeRecorder {
     private volatile boolean reacted;
 
     /** @param installed tells the operator's own objects, which an upgrade is meant to change */
-    UpgradeRecorder(ClusterClient cluster, Predicate<JsonObject> installed) {
+    UpgradeRecorder(ClusterClient cluster, Predicate<JsonObject> installed, Secrets secrets) {
+        this.secrets = secrets;
         this.cluster = cluster;
         this.installed = installed;
     }
@@ -55,6 +56,7 @@ final class UpgradeRecorder {
     synchronized void begin() {
         cluster.rediscover();
         before = cluster.allObjects();
+        secrets.addObjects(before);
     }
 
     void record(ApiProxy proxy) {
@@ -95,6 +97,7 @@ final class UpgradeRecorder {
     }
 
     private synchronized void add(List<JsonObject> objects) {
+        secrets.addObjects(objects);
         if (states.size() < MAX_STATES) {
             states.addAll(objects);
         } else {
@@ -126,6 +129,7 @@ final class UpgradeRecorder {
         }
         cluster.rediscover();
         after = cluster.allObjects();
+        secrets.addObjects(after);
         states.addAll(after);
         return Stream.concat(
                         refusedCrds.values().stream().flatMap(List::stream),
@@ -154,9 +158,5 @@ final class UpgradeRecorder {
         return selectCompared(before).stream()
                 .collect(Collectors.groupingBy(
                         object -> Json.text(object, "kind"), TreeMap::new, Collectors.counting()));
-    }
-
-    synchronized SecretValues secrets() {
-        return new SecretValues(Stream.concat(before.stream(), states.stream()).toList());
     }
 }

@@ -8,7 +8,6 @@ import io.operatorlib.crashtest.internal.scenario.Step;
 import io.operatorlib.internal.json.Durations;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.testing.cluster.internal.process.Folders;
-import io.operatorlib.testing.internal.state.SecretValues;
 import io.operatorlib.testing.internal.state.Snapshot;
 import io.operatorlib.testing.internal.upgrade.Disruption;
 import io.operatorlib.testing.internal.upgrade.ExpectedDisruptions;
@@ -60,13 +59,13 @@ public final class UpgradeRun {
             List<Disruption> disruptions,
             List<FailedRequest> invalid,
             Map<String, Long> compared,
-            SecretValues secrets,
             String obstacle,
             Duration took) {}
 
     private final Scenario earlier;
     private final Scenario today;
     private final ExpectedDisruptions expected;
+    private final Secrets secrets;
     private final BooleanSupplier cancelled;
     private final Consumer<String> progress;
     private final List<Disruption> disruptions = new ArrayList<>();
@@ -78,11 +77,13 @@ public final class UpgradeRun {
             Scenario earlier,
             Scenario today,
             ExpectedDisruptions expected,
+            Secrets secrets,
             BooleanSupplier cancelled,
             Consumer<String> progress) {
         this.earlier = earlier;
         this.today = today;
         this.expected = expected;
+        this.secrets = secrets;
         this.cancelled = cancelled;
         this.progress = progress;
     }
@@ -96,7 +97,7 @@ public final class UpgradeRun {
                     cluster.client(),
                     earlier.launch().installation(),
                     today.launch().installation());
-            var recorder = new UpgradeRecorder(cluster.client(), replacement::isInstalled);
+            var recorder = new UpgradeRecorder(cluster.client(), replacement::isInstalled, secrets);
             RunResult first = playEarlier(cluster, Files.createDirectory(folder.resolve("old")), recorder);
             String obstacle = objection.apply(first).orElse("");
             if (obstacle.isEmpty()) {
@@ -125,7 +126,6 @@ public final class UpgradeRun {
                     List.copyOf(disruptions),
                     invalidToday.notIn(invalidEarlier),
                     recorder.countKinds(),
-                    recorder.secrets(),
                     obstacle,
                     Supervisor.since(begun));
         } finally {
@@ -141,7 +141,7 @@ public final class UpgradeRun {
             var traffic = new Traffic();
             traffic.record(testbed.proxy());
             invalidEarlier.record(testbed.proxy());
-            RunResult run = Run.playOn(testbed, traffic, earlier, planEarlierSteps(), cancelled);
+            RunResult run = Run.playOn(testbed, traffic, earlier, planEarlierSteps(), secrets, cancelled);
             recorder.begin(); // while its conversion webhook still answers
             testbed.operator().kill();
             traffic.leases().forEach(cluster.client()::deleteLease);
@@ -170,6 +170,7 @@ public final class UpgradeRun {
                             .map(UpgradeRun::withLastingWaits)
                             .toList()),
                     planEarlierSteps(),
+                    secrets,
                     cancelled);
         } catch (CannotTestException | ApiException _) {
             return false;
@@ -219,7 +220,7 @@ public final class UpgradeRun {
             var plan = RunPlan.reference(
                     today.waits().quiet().multipliedBy(TODAYS_PAUSE),
                     step -> step == today.steps().size());
-            todaysRun = Run.playOn(testbed, traffic, today, plan, cancelled);
+            todaysRun = Run.playOn(testbed, traffic, today, plan, secrets, cancelled);
             disruptions.addAll(recorder.end());
         }
     }

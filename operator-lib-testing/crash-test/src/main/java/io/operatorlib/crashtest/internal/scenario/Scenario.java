@@ -8,14 +8,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A validated test description.
  *
- * @param proveSteps whether an unproven step is an error
+ * @param needsProofs false only for steps that the tool has derived from those of the user
  * @param pairs how many pairs of faults are tried
  * @param repeat how many more fault-free runs are checked like runs with a fault
  * @param attempts how often a replay is repeated while the state is right
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record Scenario(
         Launch launch,
         List<Step> steps,
-        boolean proveSteps,
+        boolean needsProofs,
         Containers containers,
         Set<FaultKind> faults,
         int pairs,
@@ -84,14 +83,6 @@ public record Scenario(
     /** For example {@code step 1 (apply db.yaml), step 3 (delete db.yaml)}. */
     public String describe(List<Integer> numbers) {
         return numbers.stream().map(this::describe).collect(Collectors.joining(", "));
-    }
-
-    /** The numbers of all steps but these, from 1. */
-    public List<Integer> stepsExcept(Set<Integer> numbers) {
-        return IntStream.rangeClosed(1, steps.size())
-                .boxed()
-                .filter(step -> !numbers.contains(step))
-                .toList();
     }
 
     /** @throws CannotTestException if a fault of these trials cannot happen here */

@@ -27,7 +27,6 @@ public final class ScenarioBuilder {
             "quiet",
             "patience",
             "userActions",
-            "proveSteps",
             "timeout",
             "parallel",
             "pairs",

@@ -95,7 +95,7 @@ public final class ScenarioReader {
         return new Scenario(
                 launch,
                 steps,
-                flag("proveSteps"),
+                true,
                 Containers.read(settings),
                 faults(),
                 settings.number("pairs", 0, 0, MAX_RUNS),

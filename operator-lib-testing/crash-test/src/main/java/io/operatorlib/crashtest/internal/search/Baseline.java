@@ -234,15 +234,6 @@ public final class Baseline {
                 .toList();
     }
 
-    /** The steps that at least one of the runs has not proven. */
-    public List<Integer> unproven() {
-        return runs.stream()
-                .flatMap(run -> scenario.stepsExcept(run.proven()).stream())
-                .distinct()
-                .sorted()
-                .toList();
-    }
-
     public List<RunResult> runs() {
         return List.copyOf(runs);
     }

@@ -3,11 +3,11 @@ package io.operatorlib.crashtest.internal.upgrade;
 import io.operatorlib.crashtest.internal.run.FailedRequest;
 import io.operatorlib.crashtest.internal.run.Logs;
 import io.operatorlib.crashtest.internal.run.RunResult;
+import io.operatorlib.crashtest.internal.run.Secrets;
 import io.operatorlib.crashtest.internal.run.UpgradeRun;
 import io.operatorlib.crashtest.internal.scenario.CannotTestException;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.crashtest.internal.search.Baseline;
-import io.operatorlib.testing.internal.state.SecretValues;
 import io.operatorlib.testing.internal.upgrade.Disruption;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The verdict on an upgrade. The values of Secrets are concealed in its texts.
+ * The verdict on an upgrade.
  *
  * @param accepted the disruptions that the scenario expects, and known findings
  * @param obstacle why the upgrade was not tested, or not to its end; else empty
@@ -31,11 +31,9 @@ public record UpgradeResults(List<Failure> failures, List<String> accepted, Stri
     static UpgradeResults judge(Upgrade upgrade, UpgradeRun.Result run) {
         var failures = new ArrayList<Failure>();
         var accepted = new ArrayList<String>();
-        SecretValues secrets = run.secrets();
         List<Disruption> unexpected = upgrade.expected().unexpected(run.disruptions());
         for (Disruption one : run.disruptions()) {
-            String text =
-                    new Disruption(one.kind(), one.object(), one.field(), secrets.conceal(one.detail())).toString();
+            String text = one.toString();
             if (!unexpected.contains(one)) {
                 accepted.add(text);
             } else if (!isIgnored(one, upgrade.today())) {
@@ -46,7 +44,7 @@ public record UpgradeResults(List<Failure> failures, List<String> accepted, Stri
         String obstacle = run.obstacle();
         if (today != null) {
             for (Failure symptom : findMisbehavior(run, today)) {
-                String text = "after the upgrade, " + secrets.conceal(symptom.text());
+                String text = "after the upgrade, " + symptom.text();
                 if (upgrade.today().known().stream().anyMatch(known -> known.covers(List.of(), symptom.key()))) {
                     accepted.add(text);
                 } else {
@@ -66,16 +64,17 @@ public record UpgradeResults(List<Failure> failures, List<String> accepted, Stri
                     .forEach(pattern -> failures.add(
                             new Failure(pattern, "\"" + pattern + "\" did not happen; remove it from upgrade.expect")));
         }
-        return new UpgradeResults(failures, accepted, secrets.conceal(obstacle), run);
+        return new UpgradeResults(failures, accepted, obstacle, run);
     }
 
     /** Plays the upgrade, and judges it. */
-    public static UpgradeResults test(Upgrade upgrade, BooleanSupplier cancelled, Consumer<String> progress)
+    public static UpgradeResults test(
+            Upgrade upgrade, Secrets secrets, BooleanSupplier cancelled, Consumer<String> progress)
             throws InterruptedException {
         try {
             return judge(
                     upgrade,
-                    new UpgradeRun(upgrade.earlier(), upgrade.today(), upgrade.expected(), cancelled, progress)
+                    new UpgradeRun(upgrade.earlier(), upgrade.today(), upgrade.expected(), secrets, cancelled, progress)
                             .play(run -> findObstacle("the earlier release", upgrade.earlier(), run)));
         } catch (IOException e) {
             throw new CannotTestException("the upgrade could not be carried out: " + e, e);

@@ -31,6 +31,8 @@ import testsupport.Slow;
 
 /** The command as a user runs it, on {@link TinyOperator}. */
 class CrashTestIT {
+    private static final String COPIED = "ConfigMap/copy exists";
+
     @TempDir
     Path folder;
 
@@ -65,7 +67,15 @@ class CrashTestIT {
 
     private int test(List<String> operator, String... options) {
         return run(Stream.of(
-                        List.of("--apply", source, "--delete", source, "--quiet=400ms", "--patience=500ms"),
+                        List.of(
+                                "--apply",
+                                source,
+                                "--wait",
+                                COPIED,
+                                "--delete",
+                                source,
+                                "--quiet=400ms",
+                                "--patience=500ms"),
                         List.of(options),
                         List.of("--"),
                         operator)
@@ -86,7 +96,7 @@ class CrashTestIT {
                 .startsWith("1. ConfigMap default/copy is missing\n")
                 .contains(
                         "2. ConfigMap default/copy exists, but should not\n",
-                        "crash-test --only 'killed-after update configmaps source in step 1' --report")
+                        "your command with --only 'killed-after update configmaps source in step 1'\n")
                 .doesNotContain("--only=");
         assertThat(folder.resolve("report.html")).content().contains("update configmaps source -&gt; 200");
         assertThat(folder.resolve("junit.xml")).content().contains("failures=\"2\"");
@@ -124,8 +134,15 @@ class CrashTestIT {
     @Test
     @Slow
     void exitingOnAnOldViewIsNoCrashLoop() {
-        var arguments = new ArrayList<>(
-                List.of("--apply", source, "--quiet=400ms", "--patience=500ms", "--faults=stale-restart", "--"));
+        var arguments = new ArrayList<>(List.of(
+                "--apply",
+                source,
+                "--wait",
+                COPIED,
+                "--quiet=400ms",
+                "--patience=500ms",
+                "--faults=stale-restart",
+                "--"));
         arguments.addAll(java(TinyOperator.class, "sound"));
         assertThat(run(arguments)).as("%s%s", err, out).isZero();
         assertThat(out.toString()).contains("(1 passed)");

@@ -52,28 +52,6 @@ class FalseGreenIT {
     }
 
     @Test
-    void anOperatorWhoseReconcilesAllFailDoesNotPass() throws IOException {
-        Path scenario = Files.writeString(
-                ExampleRun.copy(folder, "tiny/broken.yaml"),
-                "{command: [python3, tiny.py, broken], setup: [crd.yaml], steps: [apply: pod.yaml, apply: gadget-1.yaml]}");
-
-        ExampleRun.of(scenario, List.of()).ends(2, "achieved nothing", "no client");
-    }
-
-    @Test
-    @Slow
-    void anOperatorThatOnlyAddsAFinalizerIsQuestioned() throws IOException {
-        Path scenario = Files.writeString(
-                ExampleRun.copy(folder, "tiny/guard.yaml"),
-                "{command: [python3, tiny.py, guard], setup: [crd.yaml], faults: [killed-after], steps: [apply: gadget-1.yaml]}");
-        Path crd = scenario.resolveSibling("crd.yaml");
-        String withStatus = "type: object, properties: {status: {type: object, properties: {phase: {type: string}}}},";
-        Files.writeString(crd, Files.readString(crd).replace("type: object,", withStatus));
-
-        ExampleRun.of(scenario, List.of()).ends(2, "achieved nothing", "added a finalizer");
-    }
-
-    @Test
     @Slow
     void oneSlowReferenceRunHidesNoBug() throws IOException {
         ExampleRun.of(folder, "tiny/slow.yaml", "--only=server-error create configmaps child in step 1")
@@ -82,7 +60,20 @@ class FalseGreenIT {
 
     @Test
     void aFailedResourcePassesOnlyIfTheStepExpectsIt() throws IOException {
-        ExampleRun.of(folder, "tiny/failed.yaml")
+        Path scenario = Files.writeString(ExampleRun.copy(folder, "tiny/failed.yaml"), """
+                command: [python3, tiny.py, execute]
+                setup: [crd.yaml]
+                faults: [killed-after]
+                steps:
+                  - apply: gadget-1.yaml
+                  - wait: ConfigMap/input exists
+                """);
+        Files.writeString(
+                folder.resolve("gadget-1.yaml"),
+                "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: input}}",
+                StandardOpenOption.APPEND);
+
+        ExampleRun.of(scenario, List.of())
                 .ends(
                         2,
                         "The operator was not tested",
@@ -90,7 +81,6 @@ class FalseGreenIT {
                         "Always refused, even without faults: create pods/exec (status 404)",
                         "--wait \"Gadget/a status.phase=Failed\"",
                         "- wait: Gadget/a status.phase=Failed");
-        Path scenario = folder.resolve("failed.yaml");
         Files.writeString(scenario, "  - wait: Gadget/a status.phase=Failed\n", StandardOpenOption.APPEND);
         ExampleRun.of(scenario, List.of()).ends(0, "No wrong state in 1 trial");
     }

@@ -36,6 +36,6 @@ class FinalFailureIT {
 
     @Test
     void withoutAWaitNoFaultIsTried() throws Exception {
-        run().ends(2, "without any fault, a resource ends in a failure", "Ready=False (Suspended)", "--wait");
+        run().ends(2, "nothing proves step 1", "Ready=False (Suspended)", "--wait");
     }
 }

@@ -1,6 +1,5 @@
 package io.operatorlib.crashtest.internal.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.operatorlib.KubeApis;
@@ -13,6 +12,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.Slow;
 
 /** A step counts as tested only if the runs without faults prove it. */
@@ -35,34 +36,26 @@ class ProvenStepsIT {
 
     @Test
     void aWaitThatWasFalseAndADeletionThatEndsProveTheirSteps() throws IOException {
-        ExampleRun run = run("copy", WHOLE_LIFE, "--prove-steps").ends(0, "No wrong state");
-
-        assertThat(run.output()).doesNotContainIgnoringCase("unproven");
-    }
-
-    @Test
-    void withoutTheOptionTheFirstLineNamesADeletionThatNeverEnds() throws IOException {
-        ExampleRun run = run("stuck", WHOLE_LIFE).ends(0, "No wrong state");
-
-        assertThat(run.output().lines().findFirst().orElseThrow()).endsWith("Unproven: step 2 (delete gadget-1.yaml).");
+        run("copy", WHOLE_LIFE, "--prove-steps").ends(0, "No wrong state");
     }
 
     @Test
     @Slow
     void aDeletionThatNeverEndsIsAnError() throws IOException {
-        run("stuck", WHOLE_LIFE, "--prove-steps", "--timeout=10s")
+        run("stuck", WHOLE_LIFE, "--timeout=10s")
                 .ends(2, "step 2 (delete gadget-1.yaml) did not end", "example.com/guard", "no credentials");
     }
 
-    @Test
-    void aStepWithoutAWaitOrWithOneThatHeldBeforeIsAnErrorThatShowsTheOutput() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"--faults=none", "--only=killed-after create configmaps first in step 1"})
+    void aStepWithoutAWaitOrWithOneThatHeldBeforeIsAnErrorThatShowsTheOutput(String option) throws IOException {
         run(
                         "broken",
                         "apply: gadget-1.yaml, wait: ConfigMap/first exists, apply: gadget-2.yaml, wait: ConfigMap/first exists, apply: gadget-1.yaml",
-                        "--prove-steps")
+                        option)
                 .ends(
                         2,
-                        "Unproven: step 2 (apply gadget-2.yaml), step 3 (apply gadget-1.yaml).",
+                        "nothing proves step 2 (apply gadget-2.yaml), step 3 (apply gadget-1.yaml).",
                         "What step 2 waits for held before",
                         "Step 3 has no wait",
                         "no client");
@@ -78,8 +71,7 @@ class ProvenStepsIT {
                 .step("nothing", _ -> {})
                 .check("a part", ProvenStepsIT::readPart)
                 .set("quiet", "100ms")
-                .set("report", folder.resolve("report").toString())
-                .proveSteps();
+                .set("report", folder.resolve("report").toString());
 
         assertThatThrownBy(tests::trials)
                 .hasMessageStartingWith("The test is incomplete: nothing proves step 2 (nothing).");

@@ -3,30 +3,35 @@ package io.operatorlib.crashtest.internal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 class ReplayCommandTest {
     private static String replay(String... arguments) {
-        return new ReplayCommand(List.of(arguments), "crash-test", Map.of("TOKEN", "hunter2", "MODE", "fast"))
-                .write("outage in step 1");
+        var options = new Options();
+        new CommandLine(options).parseArgs(arguments);
+        return new ReplayCommand(List.of(arguments), "crash-test", options.passesValues()).write("outage in step 1");
     }
 
     @Test
-    void theTrialReplacesTheFormerOnesButNoArgumentOfTheOperator() {
-        assertThat(replay("--only", "a", "--only=b", "./manager", "--", "--only", "it's $HOME"))
-                .isEqualTo("crash-test --only 'outage in step 1' ./manager -- --only 'it'\\''s $HOME'");
+    void theTrialReplacesTheFormerOnes() {
+        assertThat(replay("--only", "a", "--only=b", "./manager", "--apply", "it's $HOME"))
+                .isEqualTo("crash-test --only 'outage in step 1' ./manager --apply 'it'\\''s $HOME'");
     }
 
-    @Test
-    void aVariableThatWasPassedOnIsNamedWithoutItsValue() {
-        assertThat(replay("--env", "TOKEN=hunter2", "--env=TOKEN=hunter2"))
-                .endsWith(" --env TOKEN=\"$TOKEN\" --env=TOKEN=\"$TOKEN\"");
-    }
-
-    @Test
-    void aValueThatDiffersFromTheEnvironmentStays() {
-        assertThat(replay("--env", "MODE=slow", "--env", "URL=http://localhost"))
-                .endsWith(" --env MODE=slow --env URL=http://localhost");
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "./manager --env PIN=123",
+                "./manager --env=PIN=123",
+                "-f test.yaml --env PIN=123",
+                "./manager -- --pin=123",
+                "-- ./manager --pin 123",
+                "./manager 123"
+            })
+    void aCommandWithAValueForTheOperatorIsNotRepeated(String command) {
+        assertThat(replay(command.split(" "))).isEqualTo("your command with --only 'outage in step 1'");
     }
 }

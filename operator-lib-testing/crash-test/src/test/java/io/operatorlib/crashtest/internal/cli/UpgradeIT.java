@@ -10,6 +10,8 @@ import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import testsupport.Prerequisites;
 import testsupport.Slow;
 
@@ -156,10 +158,21 @@ class UpgradeIT {
         run().ends(1, "1. after the upgrade, the operator", "patch deployments.apps default/shop [spec.selector]");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {"1, the earlier release", "2, today's release"})
+    void anUnprovenStepOfEitherReleaseIsAnError(int size, String release) throws IOException {
+        edit(", wait: Gadget/a status.size=" + size, "");
+
+        ExampleRun.of(folder.resolve("upgrade.yaml"), List.of("--quiet=100ms", "--patience=100ms"))
+                .ends(2, "is incomplete", release + ": nothing proves step 1");
+    }
+
     @Test
     void aReleaseThatDoesNothingIsNotTested() throws IOException {
         edit("shop, v2", "idle");
-        edit(", wait: Gadget/a status.size=2", "");
+        edit("status.size=2", "spec.size=2");
         ExampleRun run = run().ends(2, "is incomplete", "today's release: the operator wrote nothing");
 
         assertThat(run.reports().resolve("junit.xml")).content().contains("<error");
@@ -170,7 +183,7 @@ class UpgradeIT {
     void aReleaseThatOnlyRepeatsItsFirstWriteIsNotTested() throws IOException {
         edit("tiny.py", "new.py", "gadget[\"spec\"][\"size\"]", "3");
         edit("tiny.py, shop, v2", "new.py, shop, v2");
-        edit(", wait: Gadget/a status.size=2", "");
+        edit("status.size=2", "spec.size=2");
 
         run().ends(2, "is incomplete", "today's release: the operator's writes changed nothing");
     }

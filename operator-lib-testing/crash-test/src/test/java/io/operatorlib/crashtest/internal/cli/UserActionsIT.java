@@ -20,7 +20,7 @@ class UserActionsIT {
                 Files.writeString(ExampleRun.copy(folder, "tiny/parts.yaml"), """
     command: [python3, tiny.py, parts, %s]
     setup: [crd.yaml]
-    steps: [apply: gadget-1.yaml, apply: gadget-2.yaml]
+    steps: [apply: gadget-1.yaml, wait: Gadget/a status.size=1, apply: gadget-2.yaml, wait: Gadget/a status.size=2]
     faults: [none]
     userActions: true
     attempts: 1

@@ -35,7 +35,7 @@ class ThreadOutputTest {
 
     @Test
     void aThreadThatInheritsOnlyItsGroupIsDiverted() throws Exception {
-        try (var output = ThreadOutput.open(false)) {
+        try (var output = ThreadOutput.open()) {
             output.divert(new ByteArrayOutputStream());
             var start = new UserThread<>(new ThreadGroup("operator"), () -> {
                 ThreadOutput.redirectGroup(file);
@@ -51,7 +51,7 @@ class ThreadOutputTest {
     @Test
     void aConsoleHandlerThatStartedEarlierIsDiverted() {
         var handler = Logger.getLogger("").getHandlers()[0];
-        try (var output = ThreadOutput.open(false)) {
+        try (var output = ThreadOutput.open()) {
             output.divert(file);
             Logger.getLogger("operator").warning("reconciled");
         }
@@ -63,7 +63,7 @@ class ThreadOutputTest {
     void onlyTheThreadsOfARunAreDivertedAndOnlyUntilTheEnd() throws Exception {
         PrintStream before = System.out;
         PrintStream stored;
-        try (var output = ThreadOutput.open(false)) {
+        try (var output = ThreadOutput.open()) {
             stored = System.out;
             output.divert(file);
             pool.submit(() -> stored.println("operator")).get();
@@ -78,14 +78,14 @@ class ThreadOutputTest {
     }
 
     @Test
-    void aVerboseSearchPrintsToBothAfterAnotherHasEnded() {
-        var first = ThreadOutput.open(false);
-        try (var second = ThreadOutput.open(true)) {
+    void aSearchIsStillDivertedAfterAnotherHasEnded() {
+        var first = ThreadOutput.open();
+        try (var second = ThreadOutput.open()) {
             first.close();
             second.divert(file);
             System.out.print(1);
         }
         assertThat(file.toString(UTF_8)).isEqualTo("1");
-        assertThat(console.toString(UTF_8)).isEqualTo("1");
+        assertThat(console.toString(UTF_8)).isEmpty();
     }
 }

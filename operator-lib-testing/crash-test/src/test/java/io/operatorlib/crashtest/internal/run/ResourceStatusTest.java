@@ -8,7 +8,6 @@ import io.operatorlib.internal.json.Json;
 import io.operatorlib.testing.internal.state.Snapshot;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import testsupport.Checkout;
@@ -37,15 +36,7 @@ class ResourceStatusTest {
                  status: {phase: Failed}}""")));
         var activity = new Activity(List.of(), List.of(), false, List.of(), List.of(), List.of(), "");
         var run = new RunResult(
-                List.of(Snapshot.of(List.of()), failed),
-                List.of(),
-                "",
-                Set.of(),
-                true,
-                false,
-                0,
-                Duration.ZERO,
-                activity);
+                List.of(Snapshot.of(List.of()), failed), List.of(), "", true, false, 0, Duration.ZERO, activity);
 
         assertThat(ResourceStatus.unintendedFailure(scenario, run).isEmpty()).isEqualTo(excused);
     }

@@ -10,6 +10,7 @@ import io.operatorlib.crashtest.internal.run.Activity;
 import io.operatorlib.crashtest.internal.run.FailedRequest;
 import io.operatorlib.crashtest.internal.run.RunPlan;
 import io.operatorlib.crashtest.internal.run.RunResult;
+import io.operatorlib.crashtest.internal.run.Secrets;
 import io.operatorlib.crashtest.internal.run.Symptom;
 import io.operatorlib.crashtest.internal.scenario.Fault;
 import io.operatorlib.crashtest.internal.scenario.FaultKind;
@@ -26,7 +27,6 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
@@ -62,7 +62,7 @@ class SearchTest {
         return new Scenario(
                 read.launch(),
                 List.of(),
-                false,
+                true,
                 read.containers(),
                 new TreeSet<>(List.of(kinds)),
                 pairs,
@@ -102,7 +102,6 @@ class SearchTest {
                 List.of(end),
                 symptoms,
                 "",
-                Set.of(),
                 !phase.equals("missed"),
                 phase.equals("absorbed"),
                 0,
@@ -286,7 +285,7 @@ class SearchTest {
     void aKnownFindingHidesNoOtherSymptomOrFault(FaultKind kind, String phase, String text, @TempDir Path folder)
             throws Exception {
         Scenario first = scenario(0, FaultKind.CONFLICT);
-        new ReportFolder(folder)
+        new ReportFolder(folder, new Secrets())
                 .write(new Report(first, search(first, plan -> plan.isReference() ? "Ready" : "Stuck"), Trial::name));
         Scenario next = scenario(0, KnownFinding.read(folder.resolve("findings.yaml")), kind);
         assertThat(new Report(next, search(next, plan -> plan.isReference() ? "Ready" : phase), Trial::name).text())
@@ -344,7 +343,7 @@ class SearchTest {
         var runs = new AtomicInteger();
         Results results =
                 search(scenario, plan -> !plan.faults().isEmpty() && runs.incrementAndGet() == 1 ? "Stuck" : "Ready");
-        new ReportFolder(folder).write(new Report(scenario, results, Trial::name));
+        new ReportFolder(folder, new Secrets()).write(new Report(scenario, results, Trial::name));
 
         assertThat(folder.resolve("report.txt"))
                 .content()
@@ -361,7 +360,7 @@ class SearchTest {
         Scenario scenario = scenario(0, FaultKind.KILLED_AFTER, FaultKind.CONFLICT);
         Results results =
                 search(scenario, plan -> Fault.format(plan.faults()).startsWith("conflict") ? "missed" : "Ready");
-        new ReportFolder(folder).write(new Report(scenario, results, Trial::name));
+        new ReportFolder(folder, new Secrets()).write(new Report(scenario, results, Trial::name));
 
         for (String file : List.of("report.txt", "report.html", "junit.xml")) {
             assertThat(folder.resolve(file))
@@ -395,7 +394,8 @@ class SearchTest {
     void reportsGroupFaultsAndKeepTheOperatorsTextAsText(@TempDir Path folder) throws Exception {
         Scenario scenario = scenario(0, FaultKind.KILLED_AFTER, FaultKind.CONFLICT);
         Results results = search(scenario, plan -> plan.faults().isEmpty() ? "Ready" : "<script>&\"]]>\0\33[2J\uD800");
-        new ReportFolder(folder).write(new Report(scenario, results, _ -> "crash-test 'it'\\''s $HOME'"));
+        new ReportFolder(folder, new Secrets())
+                .write(new Report(scenario, results, _ -> "crash-test 'it'\\''s $HOME'"));
 
         assertThat(folder.resolve("report.txt"))
                 .content()

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import io.operatorlib.crashtest.internal.report.UpgradeReport;
 import io.operatorlib.crashtest.internal.run.Activity;
 import io.operatorlib.crashtest.internal.run.FailedRequest;
 import io.operatorlib.crashtest.internal.run.RunResult;
@@ -15,7 +14,6 @@ import io.operatorlib.crashtest.internal.run.UpgradeRun;
 import io.operatorlib.crashtest.internal.scenario.CannotTestException;
 import io.operatorlib.crashtest.internal.scenario.Write;
 import io.operatorlib.internal.json.Json;
-import io.operatorlib.testing.internal.state.SecretValues;
 import io.operatorlib.testing.internal.state.Snapshot;
 import io.operatorlib.testing.internal.upgrade.Disruption;
 import java.time.Duration;
@@ -23,7 +21,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -110,7 +107,6 @@ class UpgradeTest {
                 Collections.nCopies(2, Snapshot.of(List.of())),
                 List.of(symptoms),
                 "",
-                Set.of(),
                 true,
                 false,
                 0,
@@ -130,7 +126,6 @@ class UpgradeTest {
                         List.of(changed),
                         List.of(),
                         Map.of(),
-                        new SecretValues(List.of()),
                         "",
                         Duration.ZERO));
     }
@@ -159,16 +154,6 @@ class UpgradeTest {
         assertThat(judge("{ignore: [Secret]}", 1).failures())
                 .extracting(UpgradeResults.Failure::key)
                 .containsExactly("refused: patch deployments.apps (status 422)");
-    }
-
-    @Test
-    void theFirstLineNamesTheUnprovenStepsOfBothReleases() {
-        String text = new UpgradeReport(read("{}"), judge("{ignore: [Secret]}", 1)).text();
-
-        assertThat(text.lines().findFirst().orElseThrow())
-                .contains(
-                        "Unproven before the upgrade: step 1 (apply gadget-1.yaml).",
-                        "Unproven after the upgrade: step 1 (apply gadget-2.yaml).");
     }
 
     @Test

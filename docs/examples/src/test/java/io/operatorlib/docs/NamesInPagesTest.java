@@ -39,7 +39,15 @@ class NamesInPagesTest {
 
     /** Names of programs, standards and other projects. */
     private static final Set<String> ELSEWHERE = Set.of(
-            "@Value.Default", "ControllerManager", "HTTPS_PROXY", "Issuing", "NullPointerException", "ProcessItem");
+            "@QuarkusIntegrationTest",
+            "@QuarkusTest",
+            "@Value.Default",
+            "ControllerManager",
+            "HTTPS_PROXY",
+            "Issuing",
+            "NullPointerException",
+            "ProcessItem",
+            "SCAN");
 
     /** Options of other programs than ours: kubectl, docker, helm and their like. */
     private static final Set<String> OPTIONS_ELSEWHERE = Set.of(

@@ -27,6 +27,8 @@ class SecretsIT {
 
             """;
 
+    private record Login(String token) {}
+
     enum Mode {
         COMMAND,
         UPGRADE,
@@ -74,8 +76,8 @@ class SecretsIT {
 
     private String runJUnit(Path operator) {
         var tests = CrashTests.ofCommand("python3", operator.toString(), "careless")
-                .fixture(() -> new StringBuilder(TOKEN))
-                .env("TOKEN", StringBuilder.class, StringBuilder::toString)
+                .fixture(() -> new Login(TOKEN))
+                .env("TOKEN", Login.class, Login::token)
                 .setup(folder.resolve("crd.yaml"))
                 .setup(folder.resolve("given.yaml"))
                 .apply(folder.resolve("gadget-1.yaml"))

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class DefaultClients implements Closeable {
     private static final int FORBIDDEN = 403;
     private static final Set<DefaultClients> OPEN = new CopyOnWriteArraySet<>();
-    private static Closer undo = Closer.create();
+    private static final Closer UNDO = Closer.create();
 
     private final String advice;
     private volatile @Nullable String refusal;
@@ -52,12 +52,11 @@ public final class DefaultClients implements Closeable {
 
     static synchronized DefaultClients block(String kubeconfig, Set<HostAndPort> servers) throws IOException {
         if (OPEN.isEmpty()) {
-            undo = Closer.create();
             servers.forEach(DefaultClients::reservePort);
             divertFabric8();
             ProxySelector former = ProxySelector.getDefault();
             ProxySelector.setDefault(new Refusing(servers, former));
-            undo.<Closeable>register(() -> ProxySelector.setDefault(former));
+            UNDO.<Closeable>register(() -> ProxySelector.setDefault(former));
         }
         var block = new DefaultClients(kubeconfig);
         OPEN.add(block);
@@ -70,7 +69,7 @@ public final class DefaultClients implements Closeable {
             return;
         }
         try {
-            undo.register(new Socket()).bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getPort()));
+            UNDO.register(new Socket()).bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getPort()));
         } catch (IOException _) {
             // the cluster has it
         }
@@ -80,7 +79,7 @@ public final class DefaultClients implements Closeable {
         var server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         server.createContext("/", DefaultClients::answer);
         server.start();
-        undo.<Closeable>register(() -> server.stop(0));
+        UNDO.<Closeable>register(() -> server.stop(0));
         setProperty("kubernetes.auth.tryKubeConfig", "false");
         setProperty("kubernetes.auth.tryServiceAccount", "false");
         setProperty(
@@ -89,7 +88,7 @@ public final class DefaultClients implements Closeable {
 
     private static void setProperty(String name, String value) {
         String former = System.setProperty(name, value);
-        undo.<Closeable>register(() -> System.getProperties().compute(name, (_, _) -> former));
+        UNDO.<Closeable>register(() -> System.getProperties().compute(name, (_, _) -> former));
     }
 
     private static void answer(HttpExchange exchange) throws IOException {
@@ -124,7 +123,7 @@ public final class DefaultClients implements Closeable {
 
     private static synchronized void release(DefaultClients block) throws IOException {
         if (OPEN.remove(block) && OPEN.isEmpty()) {
-            undo.close();
+            UNDO.close();
         }
     }
 

@@ -3,6 +3,7 @@ package io.operatorlib.etcd.install;
 import static io.operatorlib.etcd.install.Manifests.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,15 +14,22 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import testsupport.Await;
 import testsupport.Checkout;
+import testsupport.ChildProcess;
 import testsupport.Programs;
 import testsupport.Releases;
 
-/** The admission policy for {@code spec.deletionProtection} on a real kube-apiserver, without an operator. */
+/** The admission policy for {@code spec.deletionProtection}, and the list of left claims, on a real kube-apiserver without an operator. */
 @Timeout(600)
 final class DeletionPolicyIT {
     private static final String CLUSTER = """
             {apiVersion: etcd.database.coreos.com/v1, kind: EtcdCluster, metadata: {name: %s},
              spec: {size: 1, version: 3.6.16%s}}
+            ---
+            """;
+
+    private static final String CLAIM = """
+            {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: %s-data, labels: {%s}},
+             spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
             ---
             """;
 
@@ -51,7 +59,12 @@ final class DeletionPolicyIT {
                         .output();
                 assertThat(refusal).contains("spec.deletionProtection is true");
             }
+            createClaims(kubectl, at, folder);
+            assertThat(listLeftClaims(kubectl, at).successful()).doesNotContain("-data");
             run(kubectl, at, "-nshop", "delete", "etcdcluster/plain").successful();
+            assertThat(listLeftClaims(kubectl, at).successful())
+                    .containsPattern("shop +plain-data .* plain")
+                    .doesNotContain("db-data", "foreign-data");
             String advice = refusal.substring(refusal.indexOf("kubectl") + "kubectl".length())
                     .strip();
             run(Path.of("sh"), "-c", kubectl + " " + at + " " + advice).successful();
@@ -62,7 +75,30 @@ final class DeletionPolicyIT {
 
             run(kubectl, at, "-ndefault", "create", "-f", clusters).successful();
             run(kubectl, at, "delete", "crd", "--all", "--timeout=1m").successful();
+            assertThat(listLeftClaims(kubectl, at).output())
+                    .as("no claim counts as left if the clusters cannot be read")
+                    .doesNotContain("-data");
         }
+    }
+
+    /** A claim for each of two clusters, and one of another application. */
+    private static void createClaims(Path kubectl, String at, Path folder) throws Exception {
+        var claims = new StringBuilder(CLAIM.formatted("foreign", "app: etcd"));
+        for (String name : List.of("db", "plain")) {
+            String uid = run(kubectl, at, "-nshop", "get", "etcdcluster", name, "-ojsonpath={.metadata.uid}")
+                    .successful()
+                    .strip();
+            claims.append(CLAIM.formatted(name, Labels.CLUSTER + ": " + name + ", " + Labels.CLUSTER_UID + ": " + uid));
+        }
+        run(kubectl, at, "-nshop", "create", "-f", Files.writeString(folder.resolve("claims.yaml"), claims))
+                .successful();
+    }
+
+    /** Runs the command of the manual. */
+    private static ChildProcess listLeftClaims(Path kubectl, String at) throws Exception {
+        String page = Files.readString(Checkout.file("docs/etcd-operator/delete-and-take-back.md"));
+        String command = page.substring(page.indexOf("## Find the claims")).split("```(sh)?\n", -1)[1];
+        return run(Path.of("sh"), "-c", command.replace("kubectl ", kubectl + " " + at + " "));
     }
 
     private static void assertOlderCrdsAreRefused(Path kubectl, String at) throws Exception {

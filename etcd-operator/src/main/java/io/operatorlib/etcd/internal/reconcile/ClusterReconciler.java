@@ -48,17 +48,21 @@ public final class ClusterReconciler {
     /** @param nodes all nodes; empty if the operator may not read them */
     public static Plan<ClusterStatus> plan(
             Observed<ClusterSpec, ClusterStatus> seen, Optional<String> operatorImage, List<NodeView> nodes) {
-        return plan(seen, operatorImage, nodes, /* observesUploaders= */ false);
+        return plan(seen, seen.spec(), operatorImage, nodes, /* observesUploaders= */ false);
     }
 
-    /** @param observesUploaders whether the observation has what {@link CatchUp} reads */
+    /**
+     * @param stated the spec as the user wrote it, before its omitted fields were filled in
+     * @param observesUploaders whether the observation has what {@link CatchUp} reads
+     */
     public static Plan<ClusterStatus> plan(
             Observed<ClusterSpec, ClusterStatus> seen,
+            ClusterSpec stated,
             Optional<String> operatorImage,
             List<NodeView> nodes,
             boolean observesUploaders) {
         var view = view(seen, operatorImage, nodes);
-        var state = Lifecycle.of(view, operatorImage);
+        var state = Lifecycle.of(view, stated, operatorImage);
         var certificates =
                 state.issuesCertificates() ? CertificateIssuer.of(view).and(TokenKeySteps.of(view)) : Contribution.NONE;
         var contributions = new ArrayList<>(state.ask(view));

@@ -6,6 +6,7 @@ import io.operatorlib.etcd.internal.cluster.arbiter.Arbiter;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
 import io.operatorlib.etcd.internal.cluster.arbiter.Impact;
 import io.operatorlib.etcd.internal.cluster.arbiter.Report;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import io.operatorlib.etcd.internal.cluster.spec.SpecCheck;
 import io.operatorlib.etcd.internal.cluster.steps.Bootstrap;
@@ -43,13 +44,16 @@ sealed interface Lifecycle {
     /** What the features of this state say. */
     List<Contribution> ask(ClusterView view);
 
-    /** @param operatorImage has the program that fetches snapshots */
-    static Lifecycle of(ClusterView view, Optional<String> operatorImage) {
+    /**
+     * @param stated the spec as the user wrote it
+     * @param operatorImage has the program that fetches snapshots
+     */
+    static Lifecycle of(ClusterView view, ClusterSpec stated, Optional<String> operatorImage) {
         var coreOs = findCoreOs(view);
         if (coreOs.isPresent()) {
             return new Held(coreOs.get(), false);
         }
-        var adoption = TakeBack.of(view);
+        var adoption = TakeBack.of(view, stated);
         if (adoption.isPresent()) {
             return new Adopting(adoption.get());
         }

@@ -17,6 +17,7 @@ import io.operatorlib.etcd.internal.cluster.steps.MemberHolds;
 import io.operatorlib.etcd.internal.cluster.steps.Refusals;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import io.operatorlib.etcd.internal.cluster.view.Diagnosis;
+import io.operatorlib.etcd.internal.restore.RetiredClaims;
 import io.operatorlib.etcd.internal.security.UserSteps;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,8 +77,17 @@ final class Summary {
         this.report = lacksOnlyReserve ? chosen : addRefusal(chosen);
     }
 
-    /** Another cause, such as an alarm, must not hide a pod that does not run, or its node. */
+    /** The report on a lost quorum ends with a manifest, so only the EtcdRestore names the retired claims then. */
     Report report(MemberReport members) {
+        var whole = addMembers(members);
+        return RetiredClaims.advise(view)
+                .filter(_ -> view.findMembership().isPresent() || !view.hasFormed())
+                .map(advice -> whole.withMessage(whole.message() + ". " + advice))
+                .orElse(whole);
+    }
+
+    /** Another cause, such as an alarm, must not hide a pod that does not run, or its node. */
+    private Report addMembers(MemberReport members) {
         if (ready || view.findMembership().isEmpty()) {
             return report;
         }

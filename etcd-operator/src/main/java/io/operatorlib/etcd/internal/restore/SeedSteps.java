@@ -91,13 +91,24 @@ final class SeedSteps {
         if (pod.filter(any -> any.ready() && !any.terminating() && !any.ended()).isPresent()) {
             return replace(request, pod.get());
         }
-        return Contribution.of(target.writeFailure(restoration.seed())
-                .map(why -> request.hold("the API server refuses the new member: " + why))
+        return Contribution.of(findHold(pod)
+                .map(request::hold)
                 .orElseGet(request::release)
                 .and(runSeed(pod))
                 .and(target.lookAgainAt(pod.map(seed -> seed.start().steadyAt())
                         .filter(view.now()::isBefore)
                         .orElseGet(() -> findNextCheck(request)))));
+    }
+
+    /** Why the new member cannot be created, or gets no volume while retired claims have one. */
+    private Optional<String> findHold(Optional<PodView> pod) {
+        var advice = RetiredClaims.advise(view);
+        return target.writeFailure(restoration.seed())
+                .map(why -> "the API server refuses the new member: " + why)
+                .or(() -> pod.filter(seed -> advice.isPresent() && !seed.bound())
+                        .flatMap(seed -> seed.findObstacle(view.now()))
+                        .map(why -> "the new member does not start: " + why))
+                .map(why -> why + advice.map(text -> ". " + text).orElse(""));
     }
 
     /** No event tells that an overdue restore has reached a limit. */

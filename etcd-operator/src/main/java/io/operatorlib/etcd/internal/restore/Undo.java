@@ -6,6 +6,7 @@ import io.operatorlib.Plan;
 import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.CorruptMembers;
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
@@ -45,9 +46,6 @@ public record Undo(
         @Nullable RestoreSource snapshot) {
     /** Long enough to notice a wrong restore on the next working day. */
     private static final Duration KEPT = Duration.ofHours(24);
-
-    /** On the volume claim of a replaced member: when it is deleted. */
-    private static final String KEEP_UNTIL = EtcdCluster.GROUP + "/keep-until";
 
     /** On the volume claim of a replaced member: the name of the EtcdRestore. */
     static final String REPLACED_BY = EtcdCluster.GROUP + "/replaced-by";
@@ -182,7 +180,7 @@ public record Undo(
 
     /** Marks the claim of a replaced member with its time. */
     static <S> Plan<S> keep(Plan<S> plan, V1PersistentVolumeClaim claim, String until) {
-        return plan.patch(claim, BootstrapRecord.annotate(KEEP_UNTIL, until));
+        return plan.patch(claim, BootstrapRecord.annotate(Annotations.KEEP_UNTIL, until));
     }
 
     /** Deletes the claims of this cluster whose time is over, and waits for the next one. */
@@ -207,7 +205,7 @@ public record Undo(
 
     private static Optional<Instant> keptUntil(Meta claim) {
         try {
-            return Optional.ofNullable(claim.annotations().get(KEEP_UNTIL)).map(Instant::parse);
+            return Optional.ofNullable(claim.annotations().get(Annotations.KEEP_UNTIL)).map(Instant::parse);
         } catch (DateTimeException _) {
             return Optional.empty(); // a user has edited it, to keep the volume
         }

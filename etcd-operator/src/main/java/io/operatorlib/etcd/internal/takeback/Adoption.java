@@ -83,6 +83,9 @@ record Adoption(ClusterView view, String id, String token, Set<String> formerUid
         if (id.isEmpty()) {
             return false;
         }
+        if (part.isDeclined()) {
+            return isMember(part);
+        }
         boolean beside =
                 part.isRetired() || excluded.contains(part.name(), part.meta().annotations());
         return isMember(part)
@@ -93,7 +96,7 @@ record Adoption(ClusterView view, String id, String token, Set<String> formerUid
     }
 
     private boolean isMember(Part part) {
-        return !part.isRetired()
+        return !part.isOfFormerMember()
                 && part.annotation(Annotations.CLUSTER_ID).equals(id)
                 && part.annotation(Annotations.TOKEN).equals(token);
     }

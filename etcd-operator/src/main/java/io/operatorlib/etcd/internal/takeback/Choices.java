@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.takeback;
 
 import io.operatorlib.etcd.EtcdCluster;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,10 +11,11 @@ import java.util.stream.Collectors;
 /**
  * What a cluster without objects of its own can do about earlier data of its name.
  *
+ * @param stated the spec as the user wrote it
  * @param retired the volume claims of former members
  * @param expected the cluster ID that the EtcdCluster has brought along; empty if it is new
  */
-record Choices(ClusterView view, List<EarlierCluster> earlier, List<String> retired, String expected) {
+record Choices(ClusterView view, ClusterSpec stated, List<EarlierCluster> earlier, List<String> retired, String expected) {
     /** On an EtcdCluster, by a user: the ID of the etcd cluster to continue. */
     static final String TAKE_BACK = EtcdCluster.GROUP + "/take-back";
 
@@ -31,15 +33,28 @@ record Choices(ClusterView view, List<EarlierCluster> earlier, List<String> reti
                 .findFirst();
     }
 
+    /** All reasons for the question, because one answer overrides them all. */
     private Optional<String> hindrance(EarlierCluster cluster) {
+        var obstacle = cluster.obstacle(view.seen());
+        if (obstacle.isPresent()) {
+            return obstacle;
+        }
+        var reasons = new ArrayList<String>();
+        cluster.findDeclinedAt().ifPresent(time -> reasons.add("a user declined it at " + time));
+        cluster.doubt().ifPresent(reasons::add);
+        if (namesOtherData(cluster)) {
+            reasons.add("spec.restoreFrom names other data");
+        }
+        reasons.addAll(new Weakening(stated, cluster).describe());
+        return reasons.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", reasons));
+    }
+
+    private boolean namesOtherData(EarlierCluster cluster) {
         var source = view.spec().restoreFrom();
-        boolean otherData = source != null
+        return source != null
                 && !Boolean.TRUE.equals(source.optional())
                 && cluster.map().filter(record -> record.lasts(view.seen())).isEmpty()
                 && expected.isEmpty();
-        return cluster.obstacle(view.seen())
-                .or(cluster::doubt)
-                .or(() -> Optional.of("spec.restoreFrom names other data").filter(_ -> otherData));
     }
 
     /** The message of the condition: what was found, and one command for each choice. */
@@ -62,7 +77,10 @@ record Choices(ClusterView view, List<EarlierCluster> earlier, List<String> reti
                 .filter(cluster -> cluster.obstacle(view.seen()).isEmpty())
                 .forEach(cluster -> advice.append(". To take back ")
                         .append(cluster.id())
-                        .append(", run: ")
+                        .append(
+                                new Weakening(stated, cluster).describe().isEmpty()
+                                        ? ", run: "
+                                        : " as it is, correct the spec. To take it back with these changes, run: ")
                         .append(annotate(TAKE_BACK, cluster.id())));
         onlyAsCopy()
                 .ifPresent(claim -> advice.append(". To start with a copy of the data on ")

@@ -31,7 +31,7 @@ import java.util.TreeMap;
 
 /**
  * Keeps the members' volume claims ready for the deletion of their cluster: they have it as their owner only if they are to be
- * deleted with it, and they have what the bootstrap record knows about restores.
+ * deleted with it, and they have the {@link UsersNote} and what the bootstrap record knows about restores.
  *
  * <p><b>Guarantees.</b> A claim gets an owner only if the operator has left it without one. So a retired claim stays, and so does
  * one whose owner reference a user has removed.
@@ -88,11 +88,16 @@ public final class ClaimUpkeep {
                         "VolumesRetained", true, "DataOutlivesDeletion", "a deletion of the cluster keeps its volumes");
     }
 
-    /** The other changes. They concern only voting members and retired claims, because other claims may be about to go. */
+    /** The other changes. They concern only voting members, and retired or declined claims, because other claims may be about to go. */
     public static Contribution of(ClusterView view) {
         var seen = view.seen();
-        var all = Contribution.NONE;
-        for (var claim : view.hasFormed() ? findClaims(view) : List.<Part>of()) {
+        if (!view.hasFormed()) {
+            return Contribution.NONE;
+        }
+        var all = Contribution.of(Plan.<ClusterStatus>withoutStatus()
+                .independently(DeclinedClaims.plan(view))
+                .independently(UsersNote.update(Plan.withoutStatus(), view.spec(), Part.of(view.map()))));
+        for (var claim : findClaims(view)) {
             if (claim.isRetired()) {
                 all = all.with(Proposal.of(Priority.ROUTINE, Impact.NONE, label(Plan.withoutStatus(), view, claim))
                         .withMember(claim.name()));
@@ -101,11 +106,10 @@ public final class ClaimUpkeep {
                 continue;
             }
             var plan = Plan.<ClusterStatus>withoutStatus();
-            if (!Ownership.isOwn(claim.meta(), seen)
-                    && !MemberVolume.outlivesCluster(seen.spec())
-                    && mayGetOwner(seen, claim)) {
+            if (!MemberVolume.outlivesCluster(seen.spec()) && mayGetOwner(seen, claim)) {
                 plan = own(seen, claim);
             }
+            plan = UsersNote.update(plan, view.spec(), claim);
             all = all.with(Proposal.of(
                             Priority.ROUTINE, Impact.NONE, label(copies(plan, view.map(), claim), view, claim))
                     .withMember(claim.name()));
@@ -126,10 +130,15 @@ public final class ClaimUpkeep {
     }
 
     private static boolean mayGetOwner(Observed<?, ?> seen, Part claim) {
-        return (wasKeptOnRequest(claim)
-                        || !claim.annotation(Annotations.KEPT_BY_DEFAULT).isEmpty())
+        return wasKept(claim)
                 && !claim.isRetired()
                 && Ownership.otherOwner(claim.meta(), seen).isEmpty();
+    }
+
+    /** Tells whether the operator has left the claim without an owner, so that it outlives its cluster. */
+    static boolean wasKept(Part claim) {
+        return wasKeptOnRequest(claim)
+                || !claim.annotation(Annotations.KEPT_BY_DEFAULT).isEmpty();
     }
 
     private static boolean wasKeptOnRequest(Part claim) {
@@ -146,17 +155,16 @@ public final class ClaimUpkeep {
     }
 
     private static Plan<ClusterStatus> own(Observed<?, ?> seen, Part claim) {
-        return changeOwner(seen, claim, /* owned= */ true, removeMarks());
+        return changeOwner(seen, claim, /* owned= */ true, removeMarks(claim));
     }
 
     /** A claim that is kept by default loses each trace of a request, for which release 0.6.0 would give it an owner again. */
     private static Plan<ClusterStatus> release(Observed<ClusterSpec, ?> seen, Part claim) {
-        var annotations = removeMarks();
+        var annotations = removeMarks(claim);
         annotations.put(MemberVolume.keptAnnotation(seen.spec()), "true");
-        findRetainingTemplate(claim)
-                .filter(_ -> !MemberVolume.isKeptOnRequest(seen.spec()))
-                .ifPresent(template -> annotations.put(
-                        Annotations.TEMPLATE, removeRetention(template).json()));
+        if (MemberVolume.isKeptOnRequest(seen.spec())) {
+            annotations.remove(Annotations.TEMPLATE);
+        }
         return changeOwner(seen, claim, /* owned= */ false, annotations);
     }
 
@@ -166,10 +174,13 @@ public final class ClaimUpkeep {
                 new Storage(null, new Storage.Persistent(volumes.size(), volumes.storageClassName(), null)));
     }
 
-    private static Map<String, String> removeMarks() {
+    private static Map<String, String> removeMarks(Part claim) {
         var annotations = new TreeMap<String, String>();
         annotations.put(Annotations.KEPT, null);
         annotations.put(Annotations.KEPT_BY_DEFAULT, null);
+        findRetainingTemplate(claim)
+                .ifPresent(template -> annotations.put(
+                        Annotations.TEMPLATE, removeRetention(template).json()));
         return annotations;
     }
 

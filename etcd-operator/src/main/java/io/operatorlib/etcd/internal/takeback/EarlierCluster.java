@@ -33,7 +33,7 @@ record EarlierCluster(String id, Optional<Part> map, List<Part> members) {
         var byId = new TreeMap<String, List<Part>>();
         recorded.ifPresent(id -> byId.put(id, new ArrayList<>()));
         strays.stream()
-                .filter(part -> part.isOfMember() && !part.isRetired() && part.mayHaveData())
+                .filter(part -> part.isOfMember() && !part.isOfFormerMember() && part.mayHaveData())
                 .filter(part -> !excluded.contains(part.name(), part.meta().annotations()))
                 .forEach(part -> byId.computeIfAbsent(part.annotation(Annotations.CLUSTER_ID), _ -> new ArrayList<>())
                         .add(part));
@@ -82,16 +82,32 @@ record EarlierCluster(String id, Optional<Part> map, List<Part> members) {
 
     /** The members whose data is here: on volumes, or in pods. */
     List<String> withData() {
+        return holders().stream().map(Part::name).toList();
+    }
+
+    /** The objects that hold their data. */
+    List<Part> holders() {
         return members.stream()
                 .filter(part -> part.type() == Part.Type.CLAIM || isWithoutVolume(part))
-                .map(Part::name)
                 .toList();
     }
 
-    /** Each member has its own template, because the storage may have been changing. */
-    private boolean isWithoutVolume(Part part) {
-        String json = part.annotation(Annotations.TEMPLATE);
-        return (json.isEmpty() ? template() : MemberTemplate.parse(json)).persistent() == null;
+    /** Each member has its own template, because the settings may have been changing. */
+    MemberTemplate templateOf(Part member) {
+        String json = member.annotation(Annotations.TEMPLATE);
+        return json.isEmpty() ? template() : MemberTemplate.parse(json);
+    }
+
+    private boolean isWithoutVolume(Part member) {
+        return templateOf(member).persistent() == null;
+    }
+
+    /** When a user chose other data instead; empty if none has. */
+    Optional<String> findDeclinedAt() {
+        return members.stream()
+                .filter(Part::isDeclined)
+                .map(claim -> claim.annotation(Annotations.DECLINED))
+                .findFirst();
     }
 
     /** Why it cannot be taken back; empty if its parts are proven to belong together, and here. */

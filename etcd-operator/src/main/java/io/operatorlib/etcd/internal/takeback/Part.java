@@ -111,7 +111,7 @@ record Part(Type type, KubernetesObject named, Meta meta) {
         return cluster.isEmpty() ? Set.of() : Set.of(new ResourceKey(part.meta.namespace(), cluster));
     }
 
-    private boolean hasNameIn(Meta cluster) {
+    boolean hasNameIn(Meta cluster) {
         boolean labelled = !clusterUid().isEmpty();
         return switch (type) {
             case SERVICE ->
@@ -158,6 +158,16 @@ record Part(Type type, KubernetesObject named, Meta meta) {
         return meta.labels().containsKey(Labels.RETIRED);
     }
 
+    /** Tells whether it is one of the {@link DeclinedClaims}. */
+    boolean isDeclined() {
+        return meta.annotations().containsKey(Annotations.DECLINED);
+    }
+
+    /** Tells whether no member uses it again. A declined claim is retired too, but its cluster can be taken back. */
+    boolean isOfFormerMember() {
+        return isRetired() && !isDeclined();
+    }
+
     private boolean restores() {
         return meta.annotations().containsKey(Annotations.RESTORE);
     }
@@ -184,18 +194,26 @@ record Part(Type type, KubernetesObject named, Meta meta) {
      */
     Plan<ClusterStatus> adopted(
             Plan<ClusterStatus> plan, Observed<ClusterSpec, ?> seen, Map<String, String> annotations) {
-        boolean kept = type == Type.CLAIM && (MemberVolume.outlivesCluster(seen.spec()) || isRetired());
+        boolean kept = type == Type.CLAIM && (MemberVolume.outlivesCluster(seen.spec()) || isOfFormerMember());
         var metadata = Ownership.change(meta, seen, !kept);
         var changes = new TreeMap<>(annotations);
         if (kept) {
             changes.put(MemberVolume.keptAnnotation(seen.spec()), "true");
+        }
+        var labels = new TreeMap<String, String>();
+        if (isDeclined()) {
+            labels.put(Labels.RETIRED, null);
+            labels.put(Labels.RETIRED_BY, null);
+            changes.put(Labels.RETIRED, null);
+            changes.put(Annotations.DECLINED, null);
         }
         if (!changes.isEmpty()) {
             metadata.put("annotations", changes);
         }
         var patch = new TreeMap<String, Object>(Map.of("metadata", metadata));
         if (!clusterUid().isEmpty() && !clusterUid().equals(seen.meta().uid())) {
-            metadata.put("labels", Map.of(Labels.CLUSTER_UID, seen.meta().uid()));
+            labels.put(Labels.CLUSTER_UID, seen.meta().uid());
+            metadata.put("labels", labels);
             // until all pods have the new label, select those with either: no member loses its DNS name or its clients
             var anyUid = Collections.singletonMap(Labels.CLUSTER_UID, null);
             if (type == Type.SERVICE || type == Type.BUDGET) {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -36,9 +37,9 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>objects have {@link LostLabels}: put them back
  *   <li>the cluster has a record or members of its own: adopt what belongs to them
- *   <li>the user has said to start anew: delete the earlier record, pods and keys, and keep the volumes
+ *   <li>the user has said to start anew: delete the earlier record, pods and keys, and keep the volumes as {@link DeclinedClaims}
  *   <li>there is no earlier data, and none is expected: bootstrap as always
- *   <li>one {@link EarlierCluster} is evidently meant: wait a moment for missing parts, then begin its {@link Adoption}
+ *   <li>one {@link EarlierCluster} is evidently meant, and the spec is no {@link Weakening} of it: wait a moment for missing parts, then begin its {@link Adoption}
  *   <li>otherwise change nothing, and list the {@link Choices}
  * </ol>
  *
@@ -53,13 +54,15 @@ public final class TakeBack {
     private static final Duration LATE_RECORD = Duration.ofSeconds(5);
 
     private final ClusterView view;
+    private final ClusterSpec stated;
     private final List<Part> strays;
 
     /** The cluster ID that the EtcdCluster has brought along; empty if it is new. */
     private final String expected;
 
-    private TakeBack(ClusterView view) {
+    private TakeBack(ClusterView view, ClusterSpec stated) {
         this.view = view;
+        this.stated = stated;
         this.strays = Part.all(view.seen()).stream()
                 .filter(part -> !part.isOwn(view.seen()))
                 .toList();
@@ -84,12 +87,16 @@ public final class TakeBack {
         return controller.watches(selection, (V object) -> Part.clusterOf(object));
     }
 
-    /** What has to happen before anything else; empty if the cluster goes its usual way. */
-    public static Optional<Contribution> of(ClusterView view) {
+    /**
+     * What has to happen before anything else; empty if the cluster goes its usual way.
+     *
+     * @param stated the spec as the user wrote it. That of the view has the defaults of a new cluster until the adoption begins
+     */
+    public static Optional<Contribution> of(ClusterView view, ClusterSpec stated) {
         var labels = new LostLabels(view.seen());
         return labels.plan()
                 .map(plan -> Contribution.waiting(plan, Reason.TAKING_BACK, labels.describe()))
-                .or(() -> view.spec().isPaused() ? Optional.empty() : new TakeBack(view).next());
+                .or(() -> view.spec().isPaused() ? Optional.empty() : new TakeBack(view, stated).next());
     }
 
     private String annotation(String key) {
@@ -119,13 +126,9 @@ public final class TakeBack {
             return adopt(Adoption.of(view, own.get()));
         }
         var named = withId(found, annotation(Choices.TAKE_BACK));
-        var earlier = found.stream()
-                .filter(cluster -> cluster.id().equals(expected)
-                        || named.equals(Optional.of(cluster))
-                        || cluster.parts().anyMatch(part -> part.lasts(view.seen())))
-                .toList();
+        var earlier = findCandidates(found, named);
         var retired = strays.stream()
-                .filter(part -> part.isRetired() && part.mayHaveData() && part.lasts(view.seen()))
+                .filter(part -> part.isOfFormerMember() && part.mayHaveData() && part.lasts(view.seen()))
                 .map(Part::name)
                 .toList();
         if (annotation(Choices.START_ANEW).equals(view.meta().uid()) || restoresFrom(earlier, retired)) {
@@ -134,12 +137,25 @@ public final class TakeBack {
         if (earlier.isEmpty() && retired.isEmpty() && expected.isEmpty()) {
             return adopt(Adoption.ofNewCluster(view));
         }
-        var choices = new Choices(view, earlier, retired, expected);
+        var choices = new Choices(view, stated, earlier, retired, expected);
         return named.filter(cluster -> cluster.obstacle(view.seen()).isEmpty())
                 .flatMap(this::begin)
                 .or(() -> choices.evident()
                         .flatMap(cluster -> awaitMissingParts(cluster).or(() -> begin(cluster))))
                 .or(() -> Optional.of(Contribution.blocked(Reason.EARLIER_DATA, choices.advice())));
+    }
+
+    /** A declined cluster does not compete with the one that has replaced it. */
+    private List<EarlierCluster> findCandidates(List<EarlierCluster> found, Optional<EarlierCluster> named) {
+        Predicate<EarlierCluster> meant =
+                cluster -> cluster.id().equals(expected) || named.equals(Optional.of(cluster));
+        var left = found.stream()
+                .filter(meant.or(cluster -> cluster.parts().anyMatch(part -> part.lasts(view.seen()))))
+                .toList();
+        var undeclined = left.stream()
+                .filter(meant.or(cluster -> cluster.findDeclinedAt().isEmpty()))
+                .toList();
+        return undeclined.isEmpty() ? left : undeclined;
     }
 
     private static Optional<EarlierCluster> withId(List<EarlierCluster> clusters, String id) {
@@ -161,7 +177,7 @@ public final class TakeBack {
     }
 
     private Optional<Contribution> anew() {
-        var plan = Plan.<ClusterStatus>withoutStatus();
+        var plan = DeclinedClaims.plan(view);
         for (var part : strays) {
             boolean inTheWay = part.type() == Part.Type.RECORD
                     && part.isFree(view.seen())
@@ -175,7 +191,7 @@ public final class TakeBack {
         }
         return plan.hasSteps()
                 ? Optional.of(Contribution.waiting(
-                        plan, Reason.TAKING_BACK, "deleting the pods of the earlier cluster; its volumes are kept"))
+                        plan, Reason.TAKING_BACK, "deleting the pods of the earlier cluster; its volumes are kept as retired"))
                 : adopt(Adoption.ofNewCluster(view));
     }
 

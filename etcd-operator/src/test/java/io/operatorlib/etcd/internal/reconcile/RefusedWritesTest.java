@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.operatorlib.ExternalAction;
 import io.operatorlib.Plan;
@@ -56,6 +57,19 @@ final class RefusedWritesTest {
                 .repeated(1, ClusterFixture.NOW);
 
         assertThat(cluster.message("Ready")).contains("spec.resources", "spec.pod.ids");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"db-ca, true", "db-client, true", "db-operator-user, false"})
+    void aUsersSecretWithTheNameOfACertificateNeedNotBeDeleted(String secret, boolean ofCertificate) {
+        cluster.lastOutcome = FailedSteps.of(
+                        plan -> plan.create(new V1Secret().metadata(FailedSteps.named(secret))),
+                        "AlreadyExists",
+                        "it exists")
+                .repeated(5, ClusterFixture.NOW);
+
+        assertThat(cluster.message("Ready").contains("another name, or name your own certificates in spec.tls.secrets"))
+                .isEqualTo(ofCertificate);
     }
 
     @Test

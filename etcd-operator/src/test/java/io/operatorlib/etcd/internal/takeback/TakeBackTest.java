@@ -15,6 +15,7 @@ import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.Reason;
 import io.operatorlib.etcd.internal.cluster.arbiter.Contribution;
+import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.ExcludedMembers;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
@@ -90,7 +91,7 @@ class TakeBackTest {
                 .externalState(Databases.class, ExternalState.known(Databases.NONE))
                 .now(ClusterFixture.NOW)
                 .build();
-        return TakeBack.of(ClusterFixture.view(seen));
+        return TakeBack.of(ClusterFixture.view(seen), seen.spec());
     }
 
     private List<String> steps() {
@@ -265,6 +266,38 @@ class TakeBackTest {
     }
 
     @Test
+    void aClusterThatHasFormedFromACopyOfAClaimDeclinesTheClaimsOfThatCluster() {
+        var copy = new ClusterFixture(VOLUMES + "}").formed();
+        var source = Objects.requireNonNull(left.claims.get("db-a"));
+        claim("db-a").name("db-x").putLabelsItem(Labels.MEMBER, "db-x").putLabelsItem(Labels.CLUSTER_UID, "uid-0");
+        copy.claims.put("db-x", source);
+        assertThat(Planned.steps(DeclinedClaims.plan(copy.view()))).isEmpty();
+        copy.edited(VOLUMES + ",'restoreFrom':{'volume':{'claimName':'db-x'},'file':'data/member/snap/db'}}");
+        assertThat(Planned.steps(DeclinedClaims.plan(copy.view())))
+                .singleElement()
+                .asString()
+                .contains("db-x", Annotations.DECLINED);
+        copy.maps.clear();
+        assertThat(Planned.steps(DeclinedClaims.plan(copy.view())))
+                .as("the copy may still fail")
+                .isEmpty();
+    }
+
+    @Test
+    void aVersionThatNeverRanMayBeCorrectedWithinItsMinorVersion() {
+        onlyVolumes();
+        left.claims
+                .keySet()
+                .forEach(name -> claim(name)
+                        .putAnnotationsItem(Annotations.UNPROVEN, "true")
+                        .putAnnotationsItem(BootstrapRecord.CLUSTER_VERSION, "3.6"));
+        left.edited(VOLUMES.replace("3.6.16", "3.6.15") + "}");
+        assertThat(steps()).isEqualTo(ClusterFixture.SEEDS);
+        left.edited(VOLUMES.replace("3.6.16", "3.5.35") + "}");
+        assertThat(question()).contains("downgrade it from 3.6.");
+    }
+
+    @Test
     void aMissingMemberIsAwaitedForAWhile() {
         left.claims.remove("db-c");
         age = Duration.ofSeconds(50);
@@ -290,8 +323,17 @@ class TakeBackTest {
         annotations.put(Choices.START_ANEW, "uid-1");
         assertThat(steps()).isEqualTo(ALL);
         annotations.put(Choices.START_ANEW, "uid-2");
-        assertThat(steps()).containsExactly("delete db-latch", "delete db-a", "delete db-b", "delete db-c");
+        assertThat(steps())
+                .as("the answer is recorded on the claims first")
+                .containsExactly(
+                        "db-a", "db-b", "db-c", "delete db-latch", "delete db-a", "delete db-b", "delete db-c");
         onlyVolumes();
+        left.claims
+                .keySet()
+                .forEach(name -> claim(name)
+                        .putLabelsItem(Labels.RETIRED, "true")
+                        .putAnnotationsItem(Labels.RETIRED, "true")
+                        .putAnnotationsItem(Annotations.DECLINED, "2030-01-01T00:00:00Z"));
         assertThat(next()).isEmpty();
     }
 

@@ -43,6 +43,12 @@ public final class Annotations {
     /** Instead of {@link #KEPT} if the spec names no retention. Release 0.6.0 would give a claim with that one its owner back. */
     public static final String KEPT_BY_DEFAULT = EtcdCluster.GROUP + "/kept-by-default";
 
+    /** On the volume claim of a member that a restore has replaced: when it is deleted. */
+    public static final String KEEP_UNTIL = EtcdCluster.GROUP + "/keep-until";
+
+    /** On the volume claim of an earlier cluster: when a user chose other data instead. */
+    public static final String DECLINED = EtcdCluster.GROUP + "/declined";
+
     /** On the volume claim of a seed member, until the cluster has formed. */
     public static final String UNFORMED = EtcdCluster.GROUP + "/unformed";
 

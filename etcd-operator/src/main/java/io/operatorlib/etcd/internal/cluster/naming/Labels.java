@@ -28,10 +28,10 @@ public final class Labels {
     /** The role of a voting member that gets no clients until authentication is on. The PodDisruptionBudget selects it too. */
     public static final String CLOSED_VOTER = "closed-voter";
 
-    /** On the volume claims of former members that are kept; no member uses them again. */
+    /** On the volume claims of former members that are kept, and on those that a user has declined. */
     public static final String RETIRED = EtcdCluster.GROUP + "/retired";
 
-    /** Beside {@link #RETIRED}, for people: {@code removal}, or {@code restore} if the claim is kept for an undo. */
+    /** Beside {@link #RETIRED}, for people: {@code removal}, {@code restore} if the claim is kept for an undo, or {@code answer}. */
     public static final String RETIRED_BY = EtcdCluster.GROUP + "/retired-by";
 
     /** Tells the pods of members from those of backups. */

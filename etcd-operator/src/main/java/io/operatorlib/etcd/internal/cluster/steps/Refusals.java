@@ -1,8 +1,10 @@
 package io.operatorlib.etcd.internal.cluster.steps;
 
+import io.operatorlib.Meta;
 import io.operatorlib.Observed;
 import io.operatorlib.Outcome;
 import io.operatorlib.etcd.internal.cluster.naming.MemberNames;
+import io.operatorlib.etcd.internal.cluster.secrets.SecretNames;
 import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.util.Optional;
 import java.util.Set;
@@ -50,11 +52,20 @@ public final class Refusals {
             return Optional.empty();
         }
         String text = MemberNames.mask(seen.meta().name(), failed.step() + ": " + failed.message());
-        boolean byPolicy = failed.creates("Pod") && failed.cause() == Outcome.Cause.FORBIDDEN;
-        return Optional.of("the API server refuses " + text
-                + (byPolicy
-                        ? ". Set what a quota or a policy requires in spec.resources and spec.pod; on OpenShift, set"
-                                + " spec.pod.ids to Platform"
-                        : ""));
+        return Optional.of("the API server refuses " + text + advise(failed, seen.meta()));
+    }
+
+    private static String advise(Outcome.Failed failed, Meta cluster) {
+        if (failed.creates("Pod") && failed.cause() == Outcome.Cause.FORBIDDEN) {
+            return ". Set what a quota or a policy requires in spec.resources and spec.pod; on OpenShift, set"
+                    + " spec.pod.ids to Platform";
+        }
+        boolean nameTaken = failed.cause() == Outcome.Cause.ALREADY_EXISTS
+                && (failed.concerns("Secret", SecretNames.authority(cluster))
+                        || failed.concerns("Secret", SecretNames.client(cluster.name())));
+        return nameTaken
+                ? ". If that Secret is one of your own, keep it: create the EtcdCluster with another name, or name your"
+                        + " own certificates in spec.tls.secrets"
+                : "";
     }
 }

@@ -38,9 +38,10 @@ public final class RetiredClaims {
                 .collect(Collectors.joining(" "));
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of("If a quota or the number of volumes is the limit, raise it, or delete retired claims. That"
-                        + " loses their data, which the undo of a restore needs: kubectl -n "
-                        + view.meta().namespace() + " delete pvc " + names);
+                : Optional.of(
+                        "If a quota or the number of volumes is the limit, raise it, or delete retired claims. That"
+                                + " loses their data, which the undo of a restore needs: kubectl -n "
+                                + view.meta().namespace() + " delete pvc " + names);
     }
 
     /** Each claim is pending for a moment, so its pod must be stuck too. */

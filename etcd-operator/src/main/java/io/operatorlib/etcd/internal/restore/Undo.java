@@ -205,7 +205,8 @@ public record Undo(
 
     private static Optional<Instant> keptUntil(Meta claim) {
         try {
-            return Optional.ofNullable(claim.annotations().get(Annotations.KEEP_UNTIL)).map(Instant::parse);
+            return Optional.ofNullable(claim.annotations().get(Annotations.KEEP_UNTIL))
+                    .map(Instant::parse);
         } catch (DateTimeException _) {
             return Optional.empty(); // a user has edited it, to keep the volume
         }

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  * @param retired the volume claims of former members
  * @param expected the cluster ID that the EtcdCluster has brought along; empty if it is new
  */
-record Choices(ClusterView view, ClusterSpec stated, List<EarlierCluster> earlier, List<String> retired, String expected) {
+record Choices(
+        ClusterView view, ClusterSpec stated, List<EarlierCluster> earlier, List<String> retired, String expected) {
     /** On an EtcdCluster, by a user: the ID of the etcd cluster to continue. */
     static final String TAKE_BACK = EtcdCluster.GROUP + "/take-back";
 

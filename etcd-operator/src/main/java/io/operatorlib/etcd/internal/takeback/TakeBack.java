@@ -191,7 +191,9 @@ public final class TakeBack {
         }
         return plan.hasSteps()
                 ? Optional.of(Contribution.waiting(
-                        plan, Reason.TAKING_BACK, "deleting the pods of the earlier cluster; its volumes are kept as retired"))
+                        plan,
+                        Reason.TAKING_BACK,
+                        "deleting the pods of the earlier cluster; its volumes are kept as retired"))
                 : adopt(Adoption.ofNewCluster(view));
     }
 

@@ -58,7 +58,8 @@ record Weakening(ClusterSpec stated, EarlierCluster cluster) {
         if (auth == null) {
             return Optional.empty();
         }
-        var notes = cluster.parts().flatMap(part -> UsersNote.find(part).stream()).toList();
+        var notes =
+                cluster.parts().flatMap(part -> UsersNote.find(part).stream()).toList();
         if (!auth.enabled()) {
             return !notes.isEmpty() && notes.stream().allMatch(UsersNote.OFF::equals)
                     ? Optional.empty()

@@ -176,6 +176,7 @@ public final class Controllers {
                 .or(() -> PlatformIds.detect(seen))
                 .orElseGet(() -> ClusterReconciler.plan(
                         seen,
+                        stated.spec(),
                         image.in(seen),
                         readsNodes ? seen.watched(NodeView.class) : List.of(),
                         observesUploaders));

@@ -1,18 +1,11 @@
 # Health checks for Argo CD, as a patch of its ConfigMap. Argo CD runs each script alone, so they repeat their first part.
-# They never report Suspended, at which a sync wave would wait for ever. The version v1beta2 has no conditions.
+# They never report Suspended, at which a sync wave would wait for ever. The version v1beta2 has fewer phases, and the conditions of its clusters name no generation.
 # kubectl -n argocd patch configmap argocd-cm --type=merge --patch-file argocd-health.yaml
 data:
   resource.customizations.health.etcd.database.coreos.com_EtcdCluster: |
     local status = obj.status or {}
     local spec = obj.spec or {}
-    if obj.apiVersion == "etcd.database.coreos.com/v1beta2" then
-      local serving = #((status.members or {}).ready or {})
-      local message = serving .. " members serve"
-      if status.phase == "Running" and (serving == spec.size or (status.controlPaused and serving > 0)) then
-        return {status = "Healthy", message = message}
-      end
-      return {status = status.phase == "Failed" and "Degraded" or "Progressing", message = message}
-    end
+    local old = obj.apiVersion == "etcd.database.coreos.com/v1beta2"
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do
       conditions[condition.type] = condition
@@ -21,7 +14,8 @@ data:
       return {status = value, message = condition.reason .. ": " .. (condition.message or "")}
     end
     local function fails(condition)
-      return condition ~= nil and condition.status == "False" and condition.observedGeneration == obj.metadata.generation
+      return condition ~= nil and condition.status == "False"
+        and (condition.observedGeneration or status.observedGeneration) == obj.metadata.generation
     end
     local ready = conditions.Ready
     if status.observedGeneration ~= obj.metadata.generation or ready == nil then
@@ -30,7 +24,7 @@ data:
       end
       return {status = "Progressing", message = "waiting for the etcd operator"}
     end
-    if status.phase == "Hibernated" then
+    if status.phase == "Hibernated" or (old and ready.reason == "Hibernated") then
       return health("Healthy", ready)
     end
     if ready.reason == "Paused" then
@@ -45,15 +39,13 @@ data:
     if ready.status == "True" and not fails(conditions.Available) then
       return health("Healthy", ready)
     end
-    if ready.status == "Unknown" or status.phase == "Bootstrapping" or status.phase == "Changing" then
+    if ready.status == "Unknown" or status.phase == "Bootstrapping" or status.phase == "Changing"
+        or (old and status.phase ~= "Failed" and ready.status == "False") then
       return health("Progressing", ready)
     end
     return health("Degraded", ready.status == "True" and conditions.Available or ready)
   resource.customizations.health.etcd.database.coreos.com_EtcdBackup: |
     local status = obj.status or {}
-    if obj.apiVersion == "etcd.database.coreos.com/v1beta2" then
-      return {status = status.succeeded and "Healthy" or "Progressing", message = status.Reason or ""}
-    end
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do
       conditions[condition.type] = condition
@@ -62,7 +54,8 @@ data:
       return {status = value, message = condition.reason .. ": " .. (condition.message or "")}
     end
     local function fails(condition)
-      return condition ~= nil and condition.status == "False" and condition.observedGeneration == obj.metadata.generation
+      return condition ~= nil and condition.status == "False"
+        and (condition.observedGeneration or status.observedGeneration) == obj.metadata.generation
     end
     local ready = conditions.Ready
     if status.observedGeneration ~= obj.metadata.generation or ready == nil then
@@ -77,9 +70,6 @@ data:
     return health(status.phase == "Failing" and "Degraded" or "Progressing", ready)
   resource.customizations.health.etcd.database.coreos.com_EtcdRestore: |
     local status = obj.status or {}
-    if obj.apiVersion == "etcd.database.coreos.com/v1beta2" then
-      return {status = status.succeeded and "Healthy" or "Progressing", message = status.reason or ""}
-    end
     local conditions = {}
     for _, condition in ipairs(status.conditions or {}) do
       conditions[condition.type] = condition
@@ -88,7 +78,8 @@ data:
       return {status = value, message = condition.reason .. ": " .. (condition.message or "")}
     end
     local function fails(condition)
-      return condition ~= nil and condition.status == "False" and condition.observedGeneration == obj.metadata.generation
+      return condition ~= nil and condition.status == "False"
+        and (condition.observedGeneration or status.observedGeneration) == obj.metadata.generation
     end
     local ready = conditions.Ready
     if status.observedGeneration ~= obj.metadata.generation or ready == nil then

@@ -34,6 +34,9 @@ import java.util.function.UnaryOperator;
  * and puts it back in the opposite conversion. A client's edits in between take effect, including deletions. List
  * entries are matched by their keys.
  *
+ * <p>If a function leaves out {@code observedGeneration} or {@code conditions} of the hub's status, the library adds them to the spoke's status,
+ * so that Flux and Helm 4 wait for a resource in each version. It leaves out what the spoke's schema would prune or refuse.
+ *
  * <p>Your functions must be pure. During a server-side apply, the API server sends incomplete objects, and the library
  * then calls a typed function several times, with placeholders in the absent fields.
  *
@@ -136,11 +139,8 @@ public final class Conversion<S, T> {
             throw new IllegalArgumentException(kind + " was added twice");
         }
         var all = new ArrayList<>(spokes);
-        all.add(new Spoke(
-                kind,
-                SchemaNode.of(crd.isGenerated() ? Crd.hub(hub).spoke(CrdVersion.of(kind)) : crd, kind),
-                toHub,
-                fromHub));
+        var ofSpoke = SchemaNode.of(crd.isGenerated() ? Crd.hub(hub).spoke(CrdVersion.of(kind)) : crd, kind);
+        all.add(new Spoke(kind, ofSpoke, toHub, body -> StandardStatus.carryOver(body, fromHub.apply(body), ofSpoke)));
         return new Conversion<>(hub, crd, schema, all, annotation);
     }
 

@@ -2,6 +2,7 @@ package io.operatorlib.conversion;
 
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
+import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,12 +59,22 @@ final class Converter {
             return object;
         }
         JsonObject metadata = Json.object(object, "metadata");
-        var state = new State(body(object), PreservedData.read(object, annotation));
+        JsonObject body = body(object);
+        // a function would take the default status for a report of the operator
+        boolean unreported = Codec.isDefaultStatus(body.get("status"));
+        if (unreported) {
+            body.remove("status");
+        }
+        var state = new State(body, PreservedData.read(object, annotation));
         if (source.isPresent()) {
             state = toHub(source.get(), state, metadata);
         }
         if (target.isPresent()) {
             state = fromHub(target.get(), state, metadata);
+        }
+        if (unreported) {
+            SchemaNode schema = target.map(Spoke::schema).orElse(hubSchema);
+            state = new State(StandardStatus.carryOver(object, state.body(), schema), state.preserved());
         }
         return object(object, apiVersion, state);
     }
@@ -166,6 +177,12 @@ final class Converter {
             whole = merge(throughSpoke(spoke, others), base, recorded, hub.version(), plain)
                     .map(merged -> lists.restore(hubSchema, merged))
                     .orElse(plain);
+            // a client with types of its own drops the standard fields, which is no reason to preserve its body
+            JsonObject completed =
+                    StandardStatus.carryOver(StandardStatus.findHidden(whole, plain), written.body(), spoke.schema());
+            if (!Json.equal(completed, written.body()) && convertsBack(spoke, whole, completed)) {
+                return new State(whole, others.without(spoke.version()));
+            }
         }
         return new State(whole, preserveIfLossy(spoke, whole, written.body(), others, metadata));
     }

@@ -36,6 +36,11 @@ record SchemaNode(JsonObject schema) {
         return at("additionalProperties");
     }
 
+    /** Tells whether the API server keeps a member with this name. */
+    boolean keeps(String name) {
+        return !member(name).schema().isEmpty() || Json.flag(schema, "x-kubernetes-preserve-unknown-fields");
+    }
+
     SchemaNode entry() {
         return at("items");
     }

@@ -35,7 +35,7 @@ record Spoke(Kind<?, ?> kind, SchemaNode schema, UnaryOperator<JsonObject> toHub
     }
 
     /** A copy with one member replaced. It is shallow, because the other members can be large. */
-    private static JsonObject with(JsonObject body, String name, JsonElement value) {
+    static JsonObject with(JsonObject body, String name, JsonElement value) {
         var copy = new JsonObject();
         body.entrySet().forEach(member -> copy.add(member.getKey(), member.getValue()));
         copy.add(name, value);

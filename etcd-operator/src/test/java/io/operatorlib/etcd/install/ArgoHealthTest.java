@@ -67,21 +67,24 @@ final class ArgoHealthTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            EtcdCluster | {size: 2} | null                                                           | Progressing
-            EtcdCluster | {size: 2} | {phase: Creating}                                              | Progressing
-            EtcdCluster | {size: 2} | {phase: Running, members: {ready: [a], unready: [b]}}          | Progressing
-            EtcdCluster | {size: 2} | {phase: Running, members: {ready: [a, b]}}                     | Healthy
-            EtcdCluster | {size: 0} | {phase: Running, members: {unready: [a, b]}}                   | Healthy
-            EtcdCluster | {size: 3} | {phase: Running, controlPaused: true, members: {ready: [a, b]}} | Healthy
-            EtcdCluster | {size: 2} | {phase: Failed}                                                | Degraded
-            EtcdBackup  | {}        | {succeeded: true}                                              | Healthy
-            EtcdBackup  | {}        | {succeeded: false, Reason: why}                                | Progressing why
-            EtcdRestore | {}        | {succeeded: true}                                              | Healthy
-            EtcdRestore | {}        | {succeeded: false, reason: why}                                | Progressing why
+            EtcdCluster | 2 | Creating | Ready=False=Bootstrapping                            | Progressing
+            EtcdCluster | 2 | Running  | Ready=True=AllServing                                | Healthy
+            EtcdCluster | 1 | Running  | Ready=True=AllServing                                | Progressing waiting
+            EtcdCluster | 2 | Running  | Ready=False=RollingOut                               | Progressing
+            EtcdCluster | 2 | Running  | Ready=True=AllServing SpecAccepted=False=EditRefused | Degraded
+            EtcdCluster | 2 | Running  | Ready=False=Hibernated                               | Healthy
+            EtcdCluster | 2 | Running  | Ready=False=Paused                                   | Healthy
+            EtcdCluster | 2 | Failed   | Ready=False=QuorumLost                               | Degraded
+            EtcdBackup  | 2 | null     | Ready=True=Scheduled                                 | Healthy
+            EtcdBackup  | 2 | null     | Ready=False=SnapshotFailed                           | Progressing
+            EtcdRestore | 2 | null     | Ready=True=Restored                                  | Healthy
+            EtcdRestore | 2 | null     | Ready=False=SnapshotMissing                          | Degraded
             """)
-    void theVersionOfTheCoreOsOperatorIsJudgedWithoutConditions(String kind, String spec, String status, String health)
-            throws IOException {
-        assertThat(run(kind, "apiVersion: etcd.database.coreos.com/v1beta2, spec: " + spec + ", status: " + status))
+    void theVersionOfTheCoreOsOperatorIsJudgedByItsConditionsAndFewerPhases(
+            String kind, int generation, String phase, String conditions, String health) throws IOException {
+        String status = status(generation, phase, conditions).replace(", observedGeneration: " + generation, "");
+
+        assertThat(run(kind, "apiVersion: etcd.database.coreos.com/v1beta2, spec: {size: 2}, status: " + status))
                 .startsWith(health);
     }
 

@@ -3,7 +3,6 @@ package io.operatorlib.internal.crd;
 import com.google.gson.JsonObject;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdInternals;
-import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KubeClient;
@@ -62,9 +61,6 @@ record PromotionCheck(KubeClient client, Crd crd, CrdManifest live) {
         var failures = new ArrayList<String>();
         if (live.serves(live.storage())) {
             list(live.storage(), resource -> {
-                if (Codec.isDefaultStatus(resource.get("status"))) {
-                    resource.remove("status"); // the webhook does not convert it either
-                }
                 try {
                     var _ = toHub.apply(resource.toString());
                 } catch (RuntimeException | StackOverflowError | AssertionError e) {

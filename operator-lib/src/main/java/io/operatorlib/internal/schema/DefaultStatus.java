@@ -27,14 +27,18 @@ public final class DefaultStatus {
      */
     public static void addTo(JsonObject schema) {
         JsonObject status = Json.object(schema, "properties", "status");
-        boolean hasRule = status.has(RuleDiff.KEYWORD)
-                || Json.objects(schema, RuleDiff.KEYWORD).stream()
-                        .anyMatch(rule -> Json.text(rule, "rule").contains(".status"));
         boolean hasDefault = Json.object(status, "properties").asMap().values().stream()
                 .anyMatch(field -> Json.object(field).has("default"));
-        if (!hasRule && !hasDefault) {
+        if (!hasRule(schema) && !hasDefault) {
             status.add("default", VALUE.deepCopy());
         }
+    }
+
+    /** Tells whether the schema of a version has a validation rule about the status as a whole. */
+    public static boolean hasRule(JsonObject schema) {
+        return Json.object(schema, "properties", "status").has(RuleDiff.KEYWORD)
+                || Json.objects(schema, RuleDiff.KEYWORD).stream()
+                        .anyMatch(rule -> Json.text(rule, "rule").contains(".status"));
     }
 
     /** Adds it to the hub of an author's manifest, unless the API server would prune or refuse it, or the author has another default. */

@@ -9,7 +9,6 @@ import io.operatorlib.conversion.Conversion;
 import io.operatorlib.conversion.ConversionException;
 import io.operatorlib.conversion.ConversionInternals;
 import io.operatorlib.internal.http.ReviewHandler;
-import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.DeepValues;
 import io.operatorlib.internal.json.Json;
@@ -172,9 +171,6 @@ public final class ConversionReviews implements ReviewHandler {
                         "spec",
                         "lacks required fields, as it does during a server-side apply, and then is too large for the"
                                 + " operator's heap: raise the memory limit of the operator's pod, or use a patch");
-            }
-            if (Codec.isDefaultStatus(object.get("status"))) {
-                object.remove("status"); // a conversion would take it for a report of the operator
             }
             JsonObject converted = markProbe(ConversionInternals.convert(conversion, deep, wanted));
             undeclared.removeFrom(converted);

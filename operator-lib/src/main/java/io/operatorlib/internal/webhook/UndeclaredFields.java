@@ -6,6 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdVersion;
+import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.schema.CrdManifest;
 import io.operatorlib.internal.schema.DroppedFields;
@@ -16,13 +17,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Removes fields that a version is known to lack from converted objects. kube-apiserver prunes them itself, except when it converts
  * for a field manager: then a server-side apply fails with "field not declared in schema".
  *
- * <p>These are the dropped fields that an annotation still has, and the standard fields of conditions that only the hub's schema adds
- * to a shared status type. Any other unknown field stays, because the CRD of a later release may have it.
+ * <p>These are the dropped fields that an annotation still has, the standard fields of conditions that only the hub's schema adds
+ * to a shared status type, and the library's fields of the status where an author's manifest lacks them. Any other unknown field stays, because the CRD of a later release may have it.
  */
 final class UndeclaredFields {
     private record Target(JsonObject schema, DroppedFields removable) {}
@@ -55,6 +57,9 @@ final class UndeclaredFields {
                 Sets.difference(listConditionFields(manifest.schema(crd.kind().version())), declared)
                         .forEach(name -> paths.add(".status.conditions[]." + name));
             }
+            Stream.of("observedGeneration", "conditions")
+                    .filter(name -> Json.at(schema, "properties", "status", "properties", name) == null)
+                    .forEach(name -> paths.add(".status." + name));
             var key = List.of(kind.apiVersion(), kind.kind());
             if (paths.isEmpty()) {
                 targets.remove(key);
@@ -73,7 +78,11 @@ final class UndeclaredFields {
     void removeFrom(JsonObject object) {
         Target target = targets.get(List.of(Json.text(object, "apiVersion"), Json.text(object, "kind")));
         if (target != null) {
+            boolean unreported = Codec.isDefaultStatus(object.get("status"));
             remove("", object, target.schema(), target.removable());
+            if (unreported && Json.object(object, "status").isEmpty()) {
+                object.remove("status"); // an empty one would be stored in place of the default
+            }
         }
     }
 

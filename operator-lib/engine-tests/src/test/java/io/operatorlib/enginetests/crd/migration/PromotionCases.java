@@ -13,16 +13,13 @@ import io.operatorlib.admission.Verdict;
 import io.operatorlib.crd.ConversionWebhook;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdCompatibility;
-import io.operatorlib.crd.CrdInternals;
 import io.operatorlib.crd.CrdVersion;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.KindRef;
 import io.operatorlib.spi.ApiRequest;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -100,30 +97,6 @@ interface PromotionCases {
         site().awaitReconciledIn("v2", "typo");
         site().await(() ->
                 assertThat(promoted.ready()).as("%s", promoted.problems()).isTrue());
-    }
-
-    @Test
-    default void theCheckHidesTheDefaultStatusFromTheConversionAsTheWebhookDoes() throws InterruptedException {
-        Notes notes = site().notes;
-        site().register(notes.first());
-        site().await(() -> site().create("new", "size: 1"));
-        assertThat(site().client()
-                        .get(KindRef.of(notes.v1()), HubChangeCases.key("new"))
-                        .has("status"))
-                .isTrue();
-        Crd promoted = notes.promoted().convertedBy(ConversionWebhook.url("https://127.0.0.1:1"));
-        var converted = new ArrayList<String>();
-        UnaryOperator<String> toHub = resource -> {
-            converted.add(resource);
-            throw new IllegalArgumentException("keep v1");
-        };
-
-        assertThatThrownBy(() -> site().register(new CrdInternals(promoted).withUse(Optional.of(toHub))))
-                .hasMessageContaining("keep v1");
-
-        assertThat(converted)
-                .singleElement()
-                .matches(resource -> !Json.parse(resource).has("status"));
     }
 
     @Test

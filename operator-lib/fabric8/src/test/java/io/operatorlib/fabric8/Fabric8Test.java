@@ -3,23 +3,28 @@ package io.operatorlib.fabric8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.runtime.RawExtension;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import io.kubernetes.client.custom.Quantity;
 import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.operatorlib.Controller;
 import io.operatorlib.Kind;
@@ -33,18 +38,24 @@ import io.operatorlib.UntypedKind;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.json.UnreadValues;
+import io.operatorlib.internal.kube.ObjectCodec;
 import io.operatorlib.testing.Sim;
 import io.operatorlib.testing.SimCluster;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The build runs this class twice: with fabric8 7, and with fabric8 8. */
 @NullUnmarked
@@ -79,6 +90,67 @@ class Fabric8Test {
         map.getMetadata().setLabels(Collections.singletonMap("team", null));
 
         assertThatThrownBy(() -> Fabric8.object(map)).hasMessageStartingWith("metadata.labels.team: a null in a map");
+    }
+
+    @JsonInclude(JsonInclude.Include.ALWAYS)
+    public static class PolicySpec {
+        public String unset;
+
+        @JsonProperty("from")
+        public List<Map<String, String>> clients;
+
+        public Map<String, Object> values;
+        public Broker.Settings settings;
+        public RawExtension raw;
+        public LabelSelector selector;
+        private Map<String, String> teams;
+
+        public Map<String, String> getComputed() {
+            return teams == null ? null : new TreeMap<>(teams);
+        }
+    }
+
+    @Group("example.com")
+    @Version("v1")
+    public static class Policy extends CustomResource<PolicySpec, Void> implements Namespaced {}
+
+    private static final Kind<PolicySpec, Void> POLICY = Fabric8.kind(Policy.class);
+
+    /** As a model, as the spec of a kind, and as a component of a record. */
+    private static List<Supplier<JsonElement>> waysToWrite(PolicySpec spec) {
+        record Outer(PolicySpec spec) {}
+        var policy = new Policy();
+        policy.setMetadata(new ObjectMetaBuilder().withName("a").build());
+        policy.setSpec(spec);
+        return List.of(
+                () -> ObjectCodec.encode(Codec.SHARED, Fabric8.object(policy)).get("spec"),
+                () -> ObjectCodec.encode(Codec.SHARED, POLICY.object(new V1ObjectMeta(), spec))
+                        .get("spec"),
+                () -> Codec.SHARED.encodeObject(new Outer(spec)).get("spec"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"from[0].team", "selector.matchLabels.team", "computed.team"})
+    void aNullInATypedMapIsRefusedWithItsPath(String path) {
+        Map<String, String> labels = Collections.singletonMap("team", null);
+        var spec = new PolicySpec();
+        spec.clients = path.startsWith("from") ? List.of(labels) : null;
+        spec.selector = path.startsWith("selector") ? new LabelSelector(null, labels) : null;
+        spec.teams = path.startsWith("computed") ? labels : null;
+
+        assertThat(waysToWrite(spec))
+                .allSatisfy(way -> assertThatThrownBy(way::get).hasMessageContaining(path + ": a null in a map"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{values: {a: null, b: [{c: null}]}}", "{settings: {a: null}}", "{raw: {a: {b: null}}}"})
+    void aNullInAFreeFormValueIsReadAndWrittenAndANullFieldIsNot(String text) {
+        JsonObject spec = Json.parse(text);
+        var resource = Codec.SHARED.resource(POLICY, Json.parse("{metadata: {name: a}, spec: " + text + "}"));
+
+        assertThat(waysToWrite(Fabric8.model(resource, Policy.class).getSpec()))
+                .map(Supplier::get)
+                .containsOnly(spec);
     }
 
     @Test

@@ -119,10 +119,10 @@ public final class Codec {
                         TypeToken.getParameterized(List.class, V1ManagedFieldsEntry.class)
                                 .getType(),
                         Adapters.passedOver())
-                .registerTypeAdapterFactory(new ForeignClasses());
+                .registerTypeAdapterFactory(new ForeignClasses(exact));
         ServiceLoader.load(TypeAdapterFactory.class, Codec.class.getClassLoader())
                 .forEach(builder::registerTypeAdapterFactory);
-        return builder.create();
+        return builder.registerTypeAdapterFactory(new TreeFields()).create();
     }
 
     /**
@@ -310,21 +310,21 @@ public final class Codec {
      * @throws CodecException naming the field that cannot be written exactly
      */
     public JsonElement encode(@Nullable Object value) {
-        return value == null ? JsonNull.INSTANCE : encode(value, value.getClass(), gson);
+        return value == null ? JsonNull.INSTANCE : encode(value, value.getClass());
     }
 
-    private static JsonElement encode(Object value, Type type, Gson typed) {
+    private static JsonElement encode(Object value, Type type, Gson typed, boolean keepsNulls) {
         try {
-            return write(value, type, typed);
+            return write(value, type, typed, keepsNulls);
         } catch (CodecException e) {
             throw e.below("");
         }
     }
 
-    private static JsonElement write(Object value, Type type, Gson typed) {
+    private static JsonElement write(Object value, Type type, Gson typed, boolean keepsNulls) {
         var foreign = ForeignClasses.findDeclared(type);
         if (foreign.isPresent()) {
-            return typed.toJsonTree(foreign.get().write(value));
+            return foreign.get().write(value, keepsNulls);
         }
         if (type instanceof Class<?> declared
                 && declared != value.getClass()
@@ -336,16 +336,16 @@ public final class Codec {
     }
 
     /**
-     * Writes a value with the nulls in its maps. That is for a value which is only passed on, as in a conversion, because a user may store a
-     * null in a free-form field. An object that the operator sends must have none: the API server would drop a null label from a selector.
+     * Writes a value with the nulls in its typed maps too. That is for a value which is only passed on, as in a conversion, because an author's
+     * CRD may allow a null there. An object that the operator sends must have none: the API server would drop a null label from a selector.
      */
     public JsonElement encodeWithNulls(Object value, Type type) {
-        return encode(value, type, others.apply(Purpose.WITH_NULLS));
+        return encode(value, type, others.apply(Purpose.WITH_NULLS), /* keepsNulls= */ true);
     }
 
     /** Writes a value as its declared type: one of a sealed interface names its variant. */
     public JsonElement encode(Object value, Type type) {
-        return encode(value, type, gson);
+        return encode(value, type, gson, /* keepsNulls= */ false);
     }
 
     /** Tells whether a type is a sealed interface in the form of {@link UnionShape}. */
@@ -430,7 +430,9 @@ public final class Codec {
             }
             return StableOrder.of(collection, array);
         }
-        return value instanceof JsonElement json ? json : write(value, value.getClass(), typed);
+        return value instanceof JsonElement json
+                ? json
+                : write(value, value.getClass(), typed, /* keepsNulls= */ false);
     }
 
     /** The JSON strings of an enum's constants. */

@@ -17,13 +17,20 @@ public final class CodecException extends RuntimeException {
         this.problem = problem;
     }
 
+    /** The refusal of a null in a typed map: see {@link ExactWriting}. */
+    public static CodecException ofNullInMap(String path) {
+        return new CodecException(
+                path,
+                "a null in a map cannot be written, because the API server would drop it: give the entry a value, or leave it out");
+    }
+
     /** The path of the field from the root of the object, for example {@code spec.members[2].name}. */
     public String path() {
         return path;
     }
 
     /** This exception with a longer path: the given path replaces Gson's {@code $}. */
-    CodecException below(String root) {
+    public CodecException below(String root) {
         String inner = path.startsWith("$") ? path.substring(1) : path;
         String whole = root.isEmpty() && inner.startsWith(".") ? inner.substring(1) : root + inner;
         return new CodecException(whole, problem, getCause() == null ? this : getCause());

@@ -1,6 +1,7 @@
 package io.operatorlib.internal.json;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.TypeAdapter;
@@ -13,8 +14,10 @@ import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,14 +43,17 @@ final class ContainerAdapters implements TypeAdapterFactory {
             return null;
         }
         if (map && type.getType() instanceof ParameterizedType generic && ofTwo(generic)) {
-            return new InStableOrder<>(gson, keyed(gson, type, generic));
+            return new InStableOrder<>(keyed(gson, type, generic));
         }
         TypeAdapter<T> delegate = gson.getDelegateAdapter(this, type);
         if (map) {
-            return new InStableOrder<>(gson, new UntypedMapAdapter<>(delegate, exact.adapter(gson, Object.class)));
+            Type values = com.google.common.reflect.TypeToken.of(type.getType())
+                    .resolveType(Map.class.getTypeParameters()[1])
+                    .getRawType();
+            return new InStableOrder<>(new UntypedMapAdapter<>(
+                    delegate, exact.adapter(gson, Object.class), ExactWriting.isFreeForm(values)));
         }
         return new InStableOrder<>(
-                gson,
                 type.getType() instanceof ParameterizedType generic && isWrittenAsDeclared(generic)
                         ? elementwise(gson, delegate, generic.getActualTypeArguments()[0])
                         : delegate);
@@ -84,7 +90,7 @@ final class ContainerAdapters implements TypeAdapterFactory {
         var delegate = type.getRawType() == Map.class
                 ? null
                 : (TypeAdapter<Map<Object, Object>>) gson.getDelegateAdapter(this, type);
-        return (TypeAdapter<T>) new MapAdapter(keys, values, delegate);
+        return (TypeAdapter<T>) new MapAdapter(keys, values, delegate, ExactWriting.isFreeForm(arguments[1]));
     }
 
     @SuppressWarnings("unchecked") // T is a collection of these elements
@@ -93,12 +99,10 @@ final class ContainerAdapters implements TypeAdapterFactory {
         return (TypeAdapter<T>) new CollectionAdapter((TypeAdapter<Collection<Object>>) delegate, elements);
     }
 
-    private final class InStableOrder<T> extends TypeAdapter<T> {
-        private final Gson gson;
+    private static final class InStableOrder<T> extends TypeAdapter<T> {
         private final TypeAdapter<T> delegate;
 
-        InStableOrder(Gson gson, TypeAdapter<T> delegate) {
-            this.gson = gson;
+        InStableOrder(TypeAdapter<T> delegate) {
             this.delegate = delegate;
         }
 
@@ -113,29 +117,24 @@ final class ContainerAdapters implements TypeAdapterFactory {
                 out.nullValue();
             } else if (!StableOrder.lacking(value) || out instanceof PathWriter) {
                 delegate.write(out, value);
-            } else if (exact.keepsNulls() && value instanceof Map<?, ?> map) {
-                writeSortedWithNulls(out, map);
+            } else if (value instanceof Map) {
+                ExactWriting.writeTree(out, StableOrder.sorted(ExactWriting.toTree(delegate, value)));
             } else {
-                gson.toJson(StableOrder.sorted(delegate.toJsonTree(value)), out);
+                writeSet(out, value);
             }
         }
 
-        /** The tree must have the nulls of maps, but not those of fields. */
-        @SuppressWarnings("unchecked") // the map is the value
-        private void writeSortedWithNulls(JsonWriter out, Map<?, ?> map) throws IOException {
-            JsonElement tree = new TypeAdapter<T>() {
-                @Override
-                public T read(JsonReader in) throws IOException {
-                    return delegate.read(in);
-                }
-
-                @Override
-                public void write(JsonWriter inner, T value) throws IOException {
-                    inner.setSerializeNulls(false);
-                    delegate.write(inner, value);
-                }
-            }.toJsonTree((T) map);
-            exact.adapter(gson, JsonElement.class).write(out, StableOrder.sorted(tree));
+        /** The order is that of the items with their null fields. Another order would change the children of running operators. */
+        private void writeSet(JsonWriter out, T set) throws IOException {
+            JsonArray keys = delegate.toJsonTree(set).getAsJsonArray();
+            JsonArray items =
+                    Json.hasNull(keys) ? ExactWriting.toTree(delegate, set).getAsJsonArray() : keys;
+            var sorted = new JsonArray();
+            IntStream.range(0, keys.size())
+                    .boxed()
+                    .sorted(Comparator.comparing(index -> keys.get(index).toString()))
+                    .forEach(index -> sorted.add(items.get(index)));
+            ExactWriting.writeTree(out, sorted);
         }
     }
 
@@ -143,8 +142,10 @@ final class ContainerAdapters implements TypeAdapterFactory {
     private final class UntypedMapAdapter<T> extends TypeAdapter<T> {
         private final TypeAdapter<T> delegate;
         private final TypeAdapter<Object> values;
+        private final boolean freeForm;
 
-        UntypedMapAdapter(TypeAdapter<T> delegate, TypeAdapter<Object> values) {
+        UntypedMapAdapter(TypeAdapter<T> delegate, TypeAdapter<Object> values, boolean freeForm) {
+            this.freeForm = freeForm;
             this.delegate = delegate;
             this.values = values;
         }
@@ -163,7 +164,7 @@ final class ContainerAdapters implements TypeAdapterFactory {
             }
             out.beginObject();
             for (var entry : map.entrySet()) {
-                exact.writeEntry(out.name(String.valueOf(entry.getKey())), values, entry.getValue());
+                exact.writeEntry(out.name(String.valueOf(entry.getKey())), values, entry.getValue(), freeForm);
             }
             out.endObject();
         }
@@ -210,10 +211,14 @@ final class ContainerAdapters implements TypeAdapterFactory {
         /** Creates maps of a particular class; null for {@link Map} itself. */
         private final @Nullable TypeAdapter<Map<Object, Object>> reading;
 
+        private final boolean freeForm;
+
         MapAdapter(
                 @Nullable TypeAdapter<Object> keys,
                 TypeAdapter<Object> values,
-                @Nullable TypeAdapter<Map<Object, Object>> reading) {
+                @Nullable TypeAdapter<Map<Object, Object>> reading,
+                boolean freeForm) {
+            this.freeForm = freeForm;
             this.keys = keys;
             this.values = values;
             this.reading = reading;
@@ -261,7 +266,7 @@ final class ContainerAdapters implements TypeAdapterFactory {
             out.beginObject();
             for (var entry : map.entrySet()) {
                 out.name(keys == null ? (String) entry.getKey() : name(keys, entry.getKey()));
-                exact.writeEntry(out, values, entry.getValue());
+                exact.writeEntry(out, values, entry.getValue(), freeForm);
             }
             out.endObject();
         }

@@ -1,9 +1,8 @@
 package io.operatorlib.internal.json;
 
 import com.google.gson.Gson;
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
+import com.google.gson.JsonNull;
 import com.google.gson.TypeAdapter;
 import com.google.gson.reflect.TypeToken;
 import com.google.gson.stream.JsonReader;
@@ -15,13 +14,17 @@ import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses the values that Gson would leave out in silence: one of an anonymous or local class, the fields that a subclass adds to the declared
- * type, and a null in a map. They are not written instead, because that would change the children of running operators: a pod whose claim had
+ * Refuses the values that Gson would leave out in silence: one of an anonymous or local class, and the fields that a subclass adds to the declared
+ * type. They are not written instead, because that would change the children of running operators: a pod whose claim had
  * become an {@code emptyDir} would restart, and lose its data. {@link PathWriter} adds the path to a refusal.
  *
- * @param keepsNulls whether a null in a map is written: see {@link Codec#encodeWithNulls}
+ * <p>A null in a map is written if the map is <em>free-form</em>, which means that its values are declared as {@code Object} or as JSON trees.
+ * In a <em>typed</em> map it is refused, because the API server would drop it, and a selector without its label selects everything.
+ *
+ * @param keepsNulls whether a null in a typed map is written too: see {@link Codec#encodeWithNulls}
  */
 record ExactWriting(boolean keepsNulls) {
+    private static final TypeAdapter<JsonElement> TREES = new Gson().getAdapter(JsonElement.class);
 
     /** Whether Gson writes null for a class, because its fields may include captured variables. */
     static boolean isAnonymousOrLocal(Class<?> type) {
@@ -67,19 +70,23 @@ record ExactWriting(boolean keepsNulls) {
         }
     }
 
+    /** Tells whether a place of this type holds any JSON value. */
+    static boolean isFreeForm(Type type) {
+        Class<?> raw = TypeToken.get(type).getRawType();
+        return raw == Object.class
+                || JsonElement.class.isAssignableFrom(raw)
+                || (Fabric8Models.isAny(raw) && !Fabric8Models.isScalar(raw));
+    }
+
     /** Writes the value of a map's entry whose name has been written. */
-    void writeEntry(JsonWriter out, TypeAdapter<Object> values, @Nullable Object value) throws IOException {
-        if (value != null && !(value instanceof JsonElement json && json.isJsonNull())) {
+    void writeEntry(JsonWriter out, TypeAdapter<Object> values, @Nullable Object value, boolean freeForm)
+            throws IOException {
+        if (value != null && !(value instanceof JsonNull)) {
             values.write(out, value);
-        } else if (keepsNulls) {
-            boolean before = out.getSerializeNulls();
-            out.setSerializeNulls(true);
-            out.nullValue();
-            out.setSerializeNulls(before);
+        } else if (freeForm || keepsNulls) {
+            writeTree(out, JsonNull.INSTANCE);
         } else {
-            throw new CodecException(
-                    "$",
-                    "a null in a map cannot be written: give the entry a value, or leave it out. To send a null, build a patch or an untyped object from maps alone");
+            throw CodecException.ofNullInMap("$");
         }
     }
 
@@ -102,7 +109,7 @@ record ExactWriting(boolean keepsNulls) {
             @Override
             public void write(JsonWriter out, Object value) throws IOException {
                 if (value instanceof JsonElement tree) {
-                    writeTree(out, tree, declared, this);
+                    writeTree(out, tree);
                     return;
                 }
                 // looked up again, because the adapter of a recursive type was only a placeholder
@@ -128,22 +135,30 @@ record ExactWriting(boolean keepsNulls) {
         checkFields(declared, value);
     }
 
-    private void writeTree(JsonWriter out, JsonElement tree, TypeAdapter<Object> leaves, TypeAdapter<Object> trees)
-            throws IOException {
-        if (tree instanceof JsonObject object) {
-            out.beginObject();
-            for (var member : object.entrySet()) {
-                writeEntry(out.name(member.getKey()), trees, member.getValue());
-            }
-            out.endObject();
-        } else if (tree instanceof JsonArray list) {
-            out.beginArray();
-            for (JsonElement item : list) {
-                trees.write(out, item);
-            }
-            out.endArray();
-        } else {
-            leaves.write(out, tree);
+    /** Writes a tree with its nulls, which Gson's own adapter would leave out. */
+    static void writeTree(JsonWriter out, JsonElement tree) throws IOException {
+        boolean before = out.getSerializeNulls();
+        out.setSerializeNulls(true);
+        try {
+            TREES.write(out, tree);
+        } finally {
+            out.setSerializeNulls(before);
         }
+    }
+
+    /** What an adapter writes, with the nulls of maps, and without those of fields. */
+    static <T> JsonElement toTree(TypeAdapter<T> adapter, T value) {
+        return new TypeAdapter<T>() {
+            @Override
+            public T read(JsonReader in) throws IOException {
+                return adapter.read(in);
+            }
+
+            @Override
+            public void write(JsonWriter out, T written) throws IOException {
+                out.setSerializeNulls(false);
+                adapter.write(out, written);
+            }
+        }.toJsonTree(value);
     }
 }

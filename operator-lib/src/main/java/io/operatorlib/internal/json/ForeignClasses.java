@@ -34,7 +34,11 @@ public final class ForeignClasses implements TypeAdapterFactory {
         }
     };
 
-    ForeignClasses() {}
+    private final ExactWriting exact;
+
+    ForeignClasses(ExactWriting exact) {
+        this.exact = exact;
+    }
 
     /** Hands the type of a spec, a status or a whole object to a serializer, in place of an earlier one. */
     public static void declare(Type type, ForeignSerializer serializer) {
@@ -89,8 +93,8 @@ public final class ForeignClasses implements TypeAdapterFactory {
             }
 
             @Override
-            public void write(JsonWriter out, T value) {
-                gson.toJson(INSTALLED.orElseThrow().write(value), out);
+            public void write(JsonWriter out, T value) throws IOException {
+                ExactWriting.writeTree(out, INSTALLED.orElseThrow().write(value, exact.keepsNulls()));
             }
         }.nullSafe();
     }

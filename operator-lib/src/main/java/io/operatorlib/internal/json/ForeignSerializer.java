@@ -14,5 +14,11 @@ public interface ForeignSerializer {
     @Nullable
     Object read(Type type, JsonElement json);
 
-    JsonElement write(Object value);
+    /**
+     * Writes a value without its null fields, and with the nulls of its free-form maps: see {@link ExactWriting}.
+     *
+     * @param keepsNulls whether a null in a typed map is written too
+     * @throws CodecException for such a null otherwise, with a path that begins with {@code $}
+     */
+    JsonElement write(Object value, boolean keepsNulls);
 }

@@ -192,6 +192,18 @@ public final class Json {
         return a.equals(b);
     }
 
+    /** Tells whether an object anywhere in a value has a member that is null. */
+    public static boolean hasNull(JsonElement json) {
+        if (json instanceof JsonObject object) {
+            for (JsonElement member : object.asMap().values()) {
+                if (member.isJsonNull() || hasNull(member)) {
+                    return true;
+                }
+            }
+        }
+        return json instanceof JsonArray list && list.asList().stream().anyMatch(Json::hasNull);
+    }
+
     /** An array of strings. */
     public static JsonArray array(Iterable<String> texts) {
         var array = new JsonArray();

@@ -55,6 +55,9 @@ final class ModelAdapters implements TypeAdapterFactory {
 
     /** Tells whether an adapter writes the fields of its own class, and so none that a subclass adds. */
     static boolean writesFields(TypeAdapter<?> adapter) {
+        if (adapter instanceof TreeFields.Restoring<?> restoring) {
+            return writesFields(restoring.delegate);
+        }
         return adapter instanceof ModelAdapter || Adapters.reflective(adapter);
     }
 

@@ -27,6 +27,9 @@ final class PathWriter extends JsonWriter {
      * @throws CodecException with a path that begins with {@code $}
      */
     static JsonElement toTree(Gson gson, @Nullable Object value, Type type) {
+        if (value instanceof JsonElement tree) {
+            return tree.deepCopy(); // Gson would leave out its nulls
+        }
         try {
             return gson.toJsonTree(value, type);
         } catch (CodecException | IllegalArgumentException refused) {

@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.kubernetes.client.common.KubernetesObject;
+import io.kubernetes.client.openapi.models.V1Namespace;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
 import io.operatorlib.CustomObject;
@@ -79,6 +80,9 @@ public final class ObjectCodec {
             JsonObject json = untyped.getRaw().deepCopy();
             // client-java writes the empty lists and maps of a V1ObjectMeta, which an apply would own
             Json.object(json, "metadata").entrySet().removeIf(member -> empty(member.getValue()));
+            if (Json.hasNull(json)) {
+                checkTypedMaps(codec, object, json);
+            }
             return json;
         }
         if (!(object instanceof CustomObject<?, ?> custom)) {
@@ -95,6 +99,22 @@ public final class ObjectCodec {
             json.add("status", codec.encode(custom.status()));
         }
         return json;
+    }
+
+    /** Throws for a null in a typed map of an untyped object. A model knows those of a built-in kind, and of each object's metadata. */
+    private static void checkTypedMaps(Codec codec, KubernetesObject object, JsonObject json) {
+        var builtIn = named(object).flatMap(BuiltInKinds::findModel);
+        // any model has the metadata
+        Class<?> type = builtIn.isPresent() ? builtIn.get() : V1Namespace.class;
+        JsonObject known =
+                builtIn.isPresent() ? json : Json.with(new JsonObject(), "metadata", Json.object(json, "metadata"));
+        Object model;
+        try {
+            model = codec.decode(type, known);
+        } catch (CodecException _) {
+            return; // the API server judges a value that does not fit the model
+        }
+        codec.encode(model);
     }
 
     private static boolean empty(JsonElement value) {

@@ -276,7 +276,12 @@ public final class TypeSchemas {
         if (Map.class.isAssignableFrom(raw)) {
             keys(argument(type, Map.class, 0), path);
             JsonObject schema = Json.parse("{\"type\":\"object\"}");
-            schema.add("additionalProperties", schema(argument(type, Map.class, 1), path + "{}"));
+            JsonObject values = schema(argument(type, Map.class, 1), path + "{}");
+            if (!values.has("type") && Json.flag(values, TypeLimits.PRESERVING)) {
+                values.addProperty(
+                        "nullable", true); // or the API server drops a user's null, which it keeps further down
+            }
+            schema.add("additionalProperties", values);
             creatable(type, raw, new JsonObject(), path);
             // in a list or a map, the estimated cost of a rule would exceed the API server's limit
             if (!ofStatus(path) && !path.contains("[]") && !path.contains("{}")) {

@@ -308,7 +308,12 @@ public final class AdmissionReviews {
                     patch.isEmpty() ? request : withLookups(webhook, typed(webhook.kind(), review), secrets);
             JsonObject before = Json.object(sent, "metadata", "labels");
             JsonObject after = before.deepCopy();
-            new TreeMap<>(result(labeler.apply(defaulted))).forEach(after::addProperty);
+            new TreeMap<>(result(labeler.apply(defaulted))).forEach((name, value) -> {
+                if (value == null) {
+                    throw CodecException.ofNullInMap("metadata.labels." + name);
+                }
+                after.addProperty(name, value);
+            });
             if (!after.equals(before)) {
                 patch.add(set("/metadata/labels", after));
             }
@@ -331,7 +336,7 @@ public final class AdmissionReviews {
         try {
             before = codec.encode(request.spec(), type);
         } catch (CodecException _) {
-            // a null that the user has sent in a free-form field is no mistake of the function
+            // a null that the user has sent in a typed map, as a CRD may allow, is no mistake of the function
             before = codec.encodeWithNulls(request.spec(), type);
             return new Change(before, codec.encodeWithNulls(result(function.apply(request)), type));
         }

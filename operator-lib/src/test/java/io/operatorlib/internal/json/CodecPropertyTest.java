@@ -154,7 +154,7 @@ class CodecPropertyTest {
             var selector = new V1LabelSelector()
                     .putMatchLabelsItem("team", plantNull(at + "selector.matchLabels.team") ? null : "shop");
             var tree = new JsonObject();
-            tree.addProperty("a", plantNull(at + "tree.a") ? null : "text");
+            tree.addProperty("a", random.nextInt(4) == 0 ? null : "text");
             var children = new HashMap<String, Node>();
             for (int left = depth == 0 ? 0 : random.nextInt(3); left > 0; left--) {
                 children.put("c" + left, createNode(at + "children.c" + left + ".", depth - 1));
@@ -193,7 +193,7 @@ class CodecPropertyTest {
                 default -> {
                     var map = new LinkedHashMap<String, @Nullable Object>();
                     for (String key : List.of("x", "y")) {
-                        map.put(key, plantNull(path + "." + key) ? null : createFree(path + "." + key, depth - 1));
+                        map.put(key, random.nextInt(4) == 0 ? null : createFree(path + "." + key, depth - 1));
                     }
                     yield map.containsValue(null) || random.nextBoolean() ? map : Map.copyOf(map);
                 }

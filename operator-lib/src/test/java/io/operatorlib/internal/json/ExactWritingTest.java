@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1ControllerRevision;
 import io.kubernetes.client.openapi.models.V1EnvVar;
+import io.kubernetes.client.openapi.models.V1LabelSelector;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1Probe;
@@ -20,9 +22,12 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ExactWritingTest {
     private static final Codec CODEC = Codec.SHARED;
@@ -97,7 +102,7 @@ class ExactWritingTest {
     }
 
     @Test
-    void aNullInAMapIsWrittenOnlyByAPatchOrAnUntypedObjectOfMaps() {
+    void aNullLabelIsRefusedInAnObjectACopyAndAPatchButNotInAPatchOfMaps() {
         var meta = new V1ObjectMeta().putLabelsItem("team", null);
         Map<String, ?> maps = Map.of("labels", singletonMap("team", null));
 
@@ -107,6 +112,86 @@ class ExactWritingTest {
         assertThat(List.of(CODEC.encodePatch(maps), CODEC.encodeUntyped(maps)))
                 .map(JsonObject::toString)
                 .containsOnly("{\"labels\":{\"team\":null}}");
+    }
+
+    record Tree(JsonObject values) {}
+
+    record Sets(Set<Object> values) {}
+
+    record Typed(Map<String, String> values) {}
+
+    record Nested(List<Map<String, Integer>> values) {}
+
+    static final class Labels extends HashMap<String, @Nullable String> {
+        private static final long serialVersionUID = 1;
+    }
+
+    static final class Bean {
+        @Nullable
+        Object values;
+
+        @Nullable
+        String unset;
+
+        Bean(Object values) {
+            this.values = values;
+        }
+    }
+
+    static List<Object> freeFormValues() {
+        JsonObject tree = Json.parse("{cpu: null}");
+        Map<String, Object> map = singletonMap("cpu", null);
+        return List.of(
+                new Chart(null, map),
+                new Chart(null, Map.of("limits", map, "other", new Chart(null, Map.of()))),
+                new Tree(tree),
+                new Sets(Set.of(map, new Chart(null, Map.of()))),
+                new Bean(map),
+                new Bean(tree),
+                new V1ControllerRevision().data(map),
+                new V1ControllerRevision().data(tree),
+                tree);
+    }
+
+    @ParameterizedTest
+    @MethodSource("freeFormValues")
+    void aNullInAFreeFormValueIsWrittenAndANullFieldIsNot(Object value) {
+        assertThat(CODEC.encode(value).toString()).contains("{\"cpu\":null}").containsOnlyOnce("null");
+    }
+
+    static List<Object> typedMaps() {
+        var labels = new Labels();
+        labels.put("team", null);
+        return List.of(
+                new Typed(singletonMap("team", null)),
+                new Nested(List.of(singletonMap("team", null))),
+                new Bean(labels),
+                new Chart(null, Map.of("selector", new V1LabelSelector().putMatchLabelsItem("team", null), "b", 1)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("typedMaps")
+    void aNullInATypedMapIsRefusedEvenInsideAFreeFormValue(Object value) {
+        assertThatThrownBy(() -> CODEC.encode(value)).hasMessageMatching("values.*[.]team: a null in a map.*");
+    }
+
+    @Test
+    void theNullFieldsOfItsItemsStillCountForTheOrderOfASet() {
+        var values = Set.<Object>of(new Chart(null, Map.of("a", 1)), Map.of("o", 1));
+
+        assertThat(CODEC.encode(new Sets(values))).hasToString("{\"values\":[{\"values\":{\"a\":1}},{\"o\":1}]}");
+    }
+
+    @Test
+    void aWebhookThatReturnsANullLabelRefusesTheRequest() {
+        var webhook = AdmissionWebhook.of(CHART).labels(_ -> singletonMap("team", null));
+
+        String answer = new AdmissionReviews(List.of(webhook)).answer(AdmissionPhase.DEFAULT, """
+                {"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": {"uid": "u",
+                 "operation": "CREATE", "kind": {"group": "example.com", "version": "v1", "kind": "Chart"},
+                 "object": {"metadata": {"name": "a"}, "spec": {}}}}""");
+
+        assertThat(answer).contains("\"allowed\":false", "CodecException");
     }
 
     @Test

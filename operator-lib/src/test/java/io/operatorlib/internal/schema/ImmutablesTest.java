@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.google.gson.JsonObject;
 import com.google.gson.annotations.SerializedName;
 import io.operatorlib.Kind;
 import io.operatorlib.crd.Crd;
@@ -216,5 +217,18 @@ class ImmutablesTest {
         assertThatThrownBy(() -> new TypeSchemas().of(Renamed.class, "spec"))
                 .hasMessageContaining("the attribute type of Renamed")
                 .hasMessageContaining("@SerializedName");
+    }
+
+    @Value.Immutable
+    interface Chart {
+        @SerializedName("settings")
+        JsonObject values();
+    }
+
+    @Test
+    void aNullInAFreeFormAttributeIsWritten() {
+        JsonObject json = Json.parse("{settings: {cpu: null}}");
+
+        assertThat(Codec.SHARED.encode(Codec.SHARED.decode(Chart.class, json))).isEqualTo(json);
     }
 }

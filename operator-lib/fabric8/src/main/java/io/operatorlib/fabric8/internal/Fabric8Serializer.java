@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.ForeignSerializer;
+import io.operatorlib.internal.json.Json;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,15 @@ public record Fabric8Serializer(KubernetesSerialization serialization) implement
     }
 
     @Override
-    public JsonElement write(Object value) {
+    public JsonElement write(Object value, boolean keepsNulls) {
+        JsonElement json = toJson(value);
+        if (Json.hasNull(json)) {
+            new MapNulls(value, this::toJson).sortOut(json, "$", keepsNulls);
+        }
+        return json;
+    }
+
+    private JsonElement toJson(Object value) {
         return JsonParser.parseString(serialization.asJson(value));
     }
 

@@ -65,8 +65,8 @@ public final class Kinds {
         }
 
         @Override
-        public JsonElement write(Object value) {
-            return serializer.write(value);
+        public JsonElement write(Object value, boolean keepsNulls) {
+            return serializer.write(value, keepsNulls);
         }
     }
 }

@@ -3,13 +3,13 @@ package io.operatorlib.fabric8.internal;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.util.generic.dynamic.DynamicKubernetesObject;
 import io.operatorlib.Meta;
 import io.operatorlib.Resource;
 import io.operatorlib.internal.json.Codec;
+import io.operatorlib.internal.json.CodecException;
 import io.operatorlib.internal.json.ForeignClasses;
 import io.operatorlib.internal.json.ForeignSerializer;
 import io.operatorlib.internal.json.Json;
@@ -29,12 +29,16 @@ public final class Models {
         return ForeignClasses.findDeclared(type).orElseGet(Fabric8Serializer::new);
     }
 
-    /** A model as JSON, without nulls. A built-in model omits its null fields, so a null in its JSON stands in a map, and is refused. */
+    /** A model as JSON. A null in a typed map is refused. */
     public static JsonObject toJson(HasMetadata model) {
-        JsonObject written = findSerializer(model.getClass()).write(model).getAsJsonObject();
-        boolean builtIn = model.getClass().getName().startsWith("io.fabric8.kubernetes.api.model.")
-                && !(model instanceof GenericKubernetesResource);
-        JsonObject json = Codec.SHARED.encodeObject(builtIn ? written.asMap() : written);
+        JsonObject json;
+        try {
+            json = findSerializer(model.getClass())
+                    .write(model, /* keepsNulls= */ false)
+                    .getAsJsonObject();
+        } catch (CodecException e) {
+            throw e.below("");
+        }
         if (Json.text(json, "metadata", "name").isEmpty()) {
             throw new IllegalArgumentException("the " + model.getClass().getSimpleName() + " needs metadata.name");
         }
@@ -45,7 +49,9 @@ public final class Models {
     public static JsonObject toJson(Resource<?, ?> resource) {
         Meta meta = resource.meta();
         JsonObject metadata = Codec.SHARED.encodeObject(meta);
-        metadata.add("ownerReferences", metadata.remove("owners"));
+        if (metadata.remove("owners") instanceof JsonArray owners) {
+            metadata.add("ownerReferences", owners);
+        }
         if (meta.namespace().isEmpty()) {
             metadata.remove("namespace");
         }
@@ -57,7 +63,7 @@ public final class Models {
         if (resource.status() != null) {
             json.add("status", encodeRead(resource.status()));
         }
-        return Codec.SHARED.encodeObject(json); // drops the nulls
+        return json;
     }
 
     private static JsonElement encodeRead(Object value) {
@@ -91,8 +97,11 @@ public final class Models {
     private static void collectLost(JsonElement given, @Nullable JsonElement kept, String path, List<String> lost) {
         if (given instanceof JsonObject object) {
             object.asMap()
-                    .forEach((name, value) ->
-                            collectLost(value, kept == null ? null : Json.at(kept, name), path + "." + name, lost));
+                    .forEach((name, value) -> collectLost(
+                            value,
+                            kept instanceof JsonObject members ? members.get(name) : null,
+                            path + "." + name,
+                            lost));
         } else if (given instanceof JsonArray list) {
             for (int i = 0; i < list.size(); i++) {
                 collectLost(

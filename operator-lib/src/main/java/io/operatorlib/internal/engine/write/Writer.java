@@ -9,6 +9,7 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.operatorlib.Meta;
 import io.operatorlib.internal.engine.attempt.ReconcileAttempt;
 import io.operatorlib.internal.engine.attempt.StaleObservationException;
+import io.operatorlib.internal.fields.DroppedNulls;
 import io.operatorlib.internal.fields.OmittedEmpties;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
@@ -92,13 +93,16 @@ public final class Writer {
             ObjectRef target,
             JsonObject json,
             Optional<JsonObject> live) {
-        empties.restore(object, target.kind(), json, live, sent -> {
-            attempt.checkMayWrite();
-            return client.dryRun().create(target.kind(), target.key().namespace(), sent, manager);
-        });
+        empties.restore(object, target.kind(), json, live, sent -> createAsDryRun(attempt, target, sent));
+    }
+
+    private JsonObject createAsDryRun(ReconcileAttempt attempt, ObjectRef target, JsonObject object) {
+        attempt.checkMayWrite();
+        return client.dryRun().create(target.kind(), target.key().namespace(), object, manager);
     }
 
     public JsonObject create(ReconcileAttempt attempt, ObjectRef target, JsonObject object) {
+        DroppedNulls.check(target.kind(), object, sent -> createAsDryRun(attempt, target, sent));
         return send(
                 attempt, target, () -> client.create(target.kind(), target.key().namespace(), object, manager));
     }

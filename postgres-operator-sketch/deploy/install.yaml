@@ -3,6 +3,8 @@ apiVersion: v1
 kind: Namespace
 metadata:
   name: postgres-operator
+  labels:
+    operatorlib.io/namespace-of: postgres-operator
   annotations:
     argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
     kustomize.toolkit.fluxcd.io/prune: disabled
@@ -354,9 +356,7 @@ spec:
   failurePolicy: Fail
   matchConstraints:
     matchPolicy: Equivalent
-    namespaceSelector:
-      matchLabels:
-        kubernetes.io/metadata.name: postgres-operator
+    namespaceSelector: {}
     objectSelector: {}
     resourceRules:
     - apiGroups:
@@ -370,12 +370,12 @@ spec:
       scope: Namespaced
   matchConditions:
   - name: not-by-the-operator
-    expression: "request.userInfo.username != 'system:serviceaccount:postgres-operator:postgres-operator'"
+    expression: "request.userInfo.username != 'system:serviceaccount:' + request.namespace + ':postgres-operator'"
   - name: no-conversion-probe
     expression: "!object.metadata.?annotations[?'operatorlib.io/conversion-probe'].hasValue()"
   validations:
-  - expression: "!namespaceObject.metadata.?annotations[?'kustomize.toolkit.fluxcd.io/prune'].hasValue() || namespaceObject.metadata.?annotations[?'operatorlib.io/allow-resources'].orValue('') == 'true'"
-    message: "deleting the operator's manifest deletes this namespace with all data in it, so choose another namespace. If you will never do that, run: kubectl annotate namespace postgres-operator operatorlib.io/allow-resources=true"
+  - expression: "!namespaceObject.metadata.?labels[?'operatorlib.io/namespace-of'].hasValue() && !namespaceObject.metadata.?annotations[?'kustomize.toolkit.fluxcd.io/prune'].hasValue() || namespaceObject.metadata.?annotations[?'operatorlib.io/allow-resources'].orValue('') == 'true'"
+    messageExpression: "\"deleting the operator's manifest deletes this namespace with all data in it, so choose another namespace. If you will never do that, run: kubectl annotate namespace \" + request.namespace + \" operatorlib.io/allow-resources=true\""
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -386,3 +386,24 @@ spec:
   policyName: postgres-operator-namespace
   validationActions:
   - Deny
+  matchResources:
+    matchPolicy: Equivalent
+    namespaceSelector:
+      matchLabels:
+        kubernetes.io/metadata.name: postgres-operator
+    objectSelector: {}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: postgres-operator-namespace-by-label
+spec:
+  policyName: postgres-operator-namespace
+  validationActions:
+  - Deny
+  matchResources:
+    matchPolicy: Equivalent
+    namespaceSelector:
+      matchLabels:
+        operatorlib.io/namespace-of: postgres-operator
+    objectSelector: {}

@@ -800,9 +800,7 @@ spec:
   failurePolicy: Fail
   matchConstraints:
     matchPolicy: Equivalent
-    namespaceSelector:
-      matchLabels:
-        kubernetes.io/metadata.name: etcd-operator
+    namespaceSelector: {}
     objectSelector: {}
     resourceRules:
     - apiGroups:
@@ -834,12 +832,12 @@ spec:
       scope: Namespaced
   matchConditions:
   - name: not-by-the-operator
-    expression: "request.userInfo.username != 'system:serviceaccount:etcd-operator:etcd-operator'"
+    expression: "request.userInfo.username != 'system:serviceaccount:' + request.namespace + ':etcd-operator'"
   - name: no-conversion-probe
     expression: "!object.metadata.?annotations[?'operatorlib.io/conversion-probe'].hasValue()"
   validations:
-  - expression: "!namespaceObject.metadata.?annotations[?'kustomize.toolkit.fluxcd.io/prune'].hasValue() || namespaceObject.metadata.?annotations[?'operatorlib.io/allow-resources'].orValue('') == 'true'"
-    message: "deleting the operator's manifest deletes this namespace with all data in it, so choose another namespace. If you will never do that, run: kubectl annotate namespace etcd-operator operatorlib.io/allow-resources=true"
+  - expression: "!namespaceObject.metadata.?labels[?'operatorlib.io/namespace-of'].hasValue() && !namespaceObject.metadata.?annotations[?'kustomize.toolkit.fluxcd.io/prune'].hasValue() || namespaceObject.metadata.?annotations[?'operatorlib.io/allow-resources'].orValue('') == 'true'"
+    messageExpression: "\"deleting the operator's manifest deletes this namespace with all data in it, so choose another namespace. If you will never do that, run: kubectl annotate namespace \" + request.namespace + \" operatorlib.io/allow-resources=true\""
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -850,3 +848,24 @@ spec:
   policyName: etcd-operator-namespace
   validationActions:
   - Deny
+  matchResources:
+    matchPolicy: Equivalent
+    namespaceSelector:
+      matchLabels:
+        kubernetes.io/metadata.name: etcd-operator
+    objectSelector: {}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: etcd-operator-namespace-by-label
+spec:
+  policyName: etcd-operator-namespace
+  validationActions:
+  - Deny
+  matchResources:
+    matchPolicy: Equivalent
+    namespaceSelector:
+      matchLabels:
+        operatorlib.io/namespace-of: etcd-operator
+    objectSelector: {}

@@ -470,6 +470,93 @@ rulesForSomeNamespaces:
     - create
     - patch
     - delete
+namespace:
+  apiVersion: v1
+  kind: Namespace
+  metadata:
+    name: etcd-operator
+    labels:
+      operatorlib.io/namespace-of: etcd-operator
+    annotations:
+      argocd.argoproj.io/sync-options: "Prune=false,Delete=false"
+      kustomize.toolkit.fluxcd.io/prune: disabled
+      helm.sh/resource-policy: keep
+namespaceGuard:
+- apiVersion: admissionregistration.k8s.io/v1
+  kind: ValidatingAdmissionPolicy
+  metadata:
+    name: etcd-operator-namespace
+  spec:
+    failurePolicy: Fail
+    matchConstraints:
+      matchPolicy: Equivalent
+      namespaceSelector: {}
+      objectSelector: {}
+      resourceRules:
+      - apiGroups:
+        - etcd.database.coreos.com
+        apiVersions:
+        - "*"
+        operations:
+        - CREATE
+        resources:
+        - etcdclusters
+        scope: Namespaced
+      - apiGroups:
+        - etcd.database.coreos.com
+        apiVersions:
+        - "*"
+        operations:
+        - CREATE
+        resources:
+        - etcdbackups
+        scope: Namespaced
+      - apiGroups:
+        - etcd.database.coreos.com
+        apiVersions:
+        - "*"
+        operations:
+        - CREATE
+        resources:
+        - etcdrestores
+        scope: Namespaced
+    matchConditions:
+    - name: not-by-the-operator
+      expression: "request.userInfo.username != 'system:serviceaccount:' + request.namespace + ':etcd-operator'"
+    - name: no-conversion-probe
+      expression: "!object.metadata.?annotations[?'operatorlib.io/conversion-probe'].hasValue()"
+    validations:
+    - expression: "!namespaceObject.metadata.?labels[?'operatorlib.io/namespace-of'].hasValue() && !namespaceObject.metadata.?annotations[?'kustomize.toolkit.fluxcd.io/prune'].hasValue() || namespaceObject.metadata.?annotations[?'operatorlib.io/allow-resources'].orValue('') == 'true'"
+      messageExpression: "\"deleting the operator's manifest deletes this namespace with all data in it, so choose another namespace. If you will never do that, run: kubectl annotate namespace \" + request.namespace + \" operatorlib.io/allow-resources=true\""
+      reason: Forbidden
+- apiVersion: admissionregistration.k8s.io/v1
+  kind: ValidatingAdmissionPolicyBinding
+  metadata:
+    name: etcd-operator-namespace
+  spec:
+    policyName: etcd-operator-namespace
+    validationActions:
+    - Deny
+    matchResources:
+      matchPolicy: Equivalent
+      namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: etcd-operator
+      objectSelector: {}
+- apiVersion: admissionregistration.k8s.io/v1
+  kind: ValidatingAdmissionPolicyBinding
+  metadata:
+    name: etcd-operator-namespace-by-label
+  spec:
+    policyName: etcd-operator-namespace
+    validationActions:
+    - Deny
+    matchResources:
+      matchPolicy: Equivalent
+      namespaceSelector:
+        matchLabels:
+          operatorlib.io/namespace-of: etcd-operator
+      objectSelector: {}
 account:
   apiVersion: v1
   kind: ServiceAccount

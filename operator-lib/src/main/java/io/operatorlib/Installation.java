@@ -190,7 +190,7 @@ public final class Installation {
 
     /**
      * Adds an object of a built-in kind, such as a NetworkPolicy. If its kind is namespaced, it goes into the operator's
-     * namespace.
+     * namespace. The manifest and the chart refuse an added CRD, because an uninstall would delete all its resources.
      *
      * @throws IllegalArgumentException if it has no name, or has a namespace
      */
@@ -212,7 +212,7 @@ public final class Installation {
 
     /**
      * Adds cluster-scoped objects, such as admission policies, and a value with which users of the chart can leave them out.
-     * The chart also leaves out an object that exists and is not part of the release.
+     * The chart also leaves out an object that exists and is not part of the release. As with {@link #add}, none may be a CRD.
      *
      * @param value the name of the value, whose default is {@code true}
      * @param manifest the objects in YAML

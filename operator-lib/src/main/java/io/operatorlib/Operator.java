@@ -223,7 +223,7 @@ public final class Operator {
      * Deployment, the Service of its webhooks, and a disruption budget. The same text for the same operator and options.
      *
      * <p>It has no CRD, because deleting the manifest would then delete all resources. The operator registers its CRDs, or an administrator
-     * applies the {@link #crdManifests}. Only with {@link ConversionServer#managedElsewhere} does it have them, as the input of an OLM bundle.
+     * applies the {@link #crdManifests}.
      *
      * <pre>{@code
      * operator.installManifest("--image", "registry.example.com/site-operator:1", "--watch", "shop,billing");
@@ -236,7 +236,7 @@ public final class Operator {
      *   <li>{@code --watch NAME,NAME}: the only namespaces to watch; by default the {@link #namespaces}
      *   <li>{@code --replicas NUMBER}: by default two with {@link #leaderElection}, else one
      *   <li>{@code --env NAME=VALUE}: an environment variable; can be repeated
-     *   <li>{@code --skip-crds}: leaves the CRDs out of the input of an OLM bundle too
+     *   <li>{@code --skip-crds}: accepts a CRD without the annotations against pruning
      * </ul>
      *
      * @throws IllegalArgumentException if an option is unknown, or its value cannot be used

@@ -154,6 +154,16 @@ final class InstallManifestTest {
                 .doesNotContain("CustomResourceDefinition", "Namespace");
     }
 
+    @Test
+    void theNamespaceOfTheBaseHasTheLabelByWhichThePolicyFindsItAfterAnOverlay() {
+        var base = YamlReader.KUBECTL
+                .objects(read(OPERATOR.resolveSibling("namespace.yaml")))
+                .getFirst();
+        var generated = YamlReader.KUBECTL.objects(read(INSTALL)).getFirst();
+
+        assertThat(Json.at(base, "metadata", "labels")).isNotNull().isEqualTo(Json.at(generated, "metadata", "labels"));
+    }
+
     /** ArgoCdE2E shows the effect. */
     @Test
     void argoCdKeepsThePoliciesThatRefuseTheDeletionOfACluster() {

@@ -123,14 +123,9 @@ class StreamOperatorTest {
         String manifest = operator.installManifest("--image=a");
 
         assertThat(manifest)
-                .contains(
-                        "delete.streams.example.com",
-                        "/default",
-                        "/validate",
-                        "/convert",
-                        "olm.targetNamespaces",
-                        "tcpSocket")
+                .contains("delete.streams.example.com", "/default", "/validate", "olm.targetNamespaces", "tcpSocket")
                 .doesNotContain("secrets", "webhookconfigurations", "/readyz", "stream-operator-admission");
+        assertThat(operator.crdManifests()).contains("/convert");
         assertThat(YamlReader.STRICT.objects(manifest).stream()
                         .flatMap(role -> Json.objects(role, "rules").stream())
                         .filter(rule -> rule.toString().contains("customresourcedefinitions"))

@@ -76,12 +76,13 @@ class StreamsUnderOlmIT {
         }
     }
 
-    /** Installs the CRD and the webhooks of the manifest, and returns a client that records its writes. */
+    /** Installs the CRD, and the webhooks of the manifest, and returns a client that records its writes. */
     private KubeApi installAndConnect(
             KubeApiServerProcess server, Operator operator, String url, Credential authority) {
         String bundle =
                 Base64.getEncoder().encodeToString(authority.certificatePem().getBytes(StandardCharsets.UTF_8));
-        for (JsonObject object : YamlReader.STRICT.objects(operator.installManifest("--image=a"))) {
+        String files = operator.crdManifests() + "---\n" + operator.installManifest("--image=a");
+        for (JsonObject object : YamlReader.STRICT.objects(files)) {
             String kind = Json.text(object, "kind");
             if (kind.matches("CustomResourceDefinition|.*WebhookConfiguration")) {
                 var webhooks = new ArrayList<>(Json.objects(object, "webhooks"));

@@ -59,10 +59,7 @@ final class HelmChartIT {
     @ParameterizedTest
     @MethodSource("helms")
     void theChartHasTheSameObjectsAsTheInstallManifest(Path helm) throws Exception {
-        // Helm does not delete the namespace, so a chart needs no policy that keeps clusters out of it
-        var manifest = objects(Files.readString(DEPLOY.resolve("install.yaml"))).stream()
-                .filter(object -> !object.toString().contains("etcd-operator-namespace"))
-                .toList();
+        var manifest = objects(Files.readString(DEPLOY.resolve("install.yaml")));
         String all = run(helm, "template", CHART, "--namespace=etcd-operator", "--set=createNamespace=true")
                 .successful();
 
@@ -220,13 +217,16 @@ final class HelmChartIT {
         }
     }
 
-    /** Leaves out rules and dashboards, on which no value acts, and the order of variables. */
+    /** Leaves out rules and dashboards, on which no value acts, the label that the Namespace has for its policy, and the order of variables. */
     private List<JsonObject> renderWithoutContents(Path helm, Path chart, String values) throws Exception {
         Path file = Files.writeString(folder.resolve("values.yaml"), values);
         var made = objects(run(helm, "template", chart, "-nshop", "-f", file).successful());
         for (JsonObject object : made) {
             object.remove("rules");
             object.remove("data");
+            if (Json.text(object, "kind").equals("Namespace")) {
+                Json.object(object, "metadata").remove("labels");
+            }
             Json.objects(object, "spec", "template", "spec", "containers")
                     .forEach(container -> container
                             .getAsJsonArray("env")

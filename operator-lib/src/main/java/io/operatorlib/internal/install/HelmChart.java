@@ -238,6 +238,8 @@ public final class HelmChart {
         fields.put("roleName", operator.settings().roleName());
         fields.put("rulesForAllNamespaces", InstallRules.of(operator, true).fields());
         fields.put("rulesForSomeNamespaces", InstallRules.of(operator, false).fields());
+        fields.put("namespace", NamespaceGuard.namespaceFor(operator));
+        fields.put("namespaceGuard", NamespaceGuard.objectsFor(operator));
         fields.put("account", objects.account());
         fields.put("deployment", deployment);
         fields.put("budget", objects.budget());

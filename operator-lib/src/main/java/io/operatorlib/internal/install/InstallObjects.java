@@ -66,6 +66,7 @@ final class InstallObjects {
     private final InstallOptions options;
 
     InstallObjects(OperatorDefinition operator, InstallOptions options) {
+        operator.refuseAddedCrds();
         this.operator = operator;
         this.options = options;
     }

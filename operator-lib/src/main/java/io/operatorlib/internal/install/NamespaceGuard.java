@@ -3,6 +3,7 @@ package io.operatorlib.internal.install;
 import com.google.gson.JsonObject;
 import io.operatorlib.Kind;
 import io.operatorlib.crd.Crd;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.schema.KeepAnnotations;
 import io.operatorlib.internal.webhook.ConversionReviews;
 import java.util.List;
@@ -11,14 +12,17 @@ import java.util.stream.Collectors;
 /**
  * The admission policy that keeps users' resources out of the Namespace of an install manifest, because deleting the manifest would delete them.
  *
- * <p>It knows the manifest's Namespace by an annotation against pruning. So it refuses nothing if a user has created the namespace, and applies
- * only the rest of the manifest.
+ * <p>Two bindings select that Namespace. One selects it by a label, which stays when a kustomize overlay or a chart gives the Namespace another
+ * name. The other selects it by the operator's name, for users who apply the Namespace once and upgrade only the rest. Without the label, the
+ * policy knows the manifest's Namespace by an annotation against pruning, so it refuses nothing in a namespace that a user has created.
  */
 @SuppressWarnings("InlineFormatString") // the long templates would hide the code that uses them
 final class NamespaceGuard {
     private static final String ALLOW = "operatorlib.io/allow-resources";
+    private static final String LABEL = "operatorlib.io/namespace-of";
 
-    // matchConstraints is atomic, so it spells out its defaults, or another field manager would conflict
+    // matchConstraints and matchResources are atomic, so they spell out their defaults, or another field manager would
+    // conflict
     private static final String POLICY = """
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingAdmissionPolicy
@@ -27,21 +31,22 @@ final class NamespaceGuard {
               failurePolicy: Fail
               matchConstraints:
                 matchPolicy: Equivalent
-                namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: "%1$s"}}
+                namespaceSelector: {}
                 objectSelector: {}
                 resourceRules: [%2$s]
               matchConditions:
               - name: not-by-the-operator
-                expression: "request.userInfo.username != 'system:serviceaccount:%1$s:%1$s'"
+                expression: "request.userInfo.username != 'system:serviceaccount:' + request.namespace + ':%1$s'"
               - name: no-conversion-probe
                 expression: "!object.metadata.?annotations[?'%3$s'].hasValue()"
               validations:
               - expression: >-
-                  !namespaceObject.metadata.?annotations[?'%4$s'].hasValue()
+                  !namespaceObject.metadata.?labels[?'%6$s'].hasValue()
+                  && !namespaceObject.metadata.?annotations[?'%4$s'].hasValue()
                   || namespaceObject.metadata.?annotations[?'%5$s'].orValue('') == 'true'
-                message: >-
-                  deleting the operator's manifest deletes this namespace with all data in it, so choose another namespace. If you will
-                  never do that, run: kubectl annotate namespace %1$s %5$s=true
+                messageExpression: >-
+                  "deleting the operator's manifest deletes this namespace with all data in it, so choose another namespace. If you will
+                  never do that, run: kubectl annotate namespace " + request.namespace + " %5$s=true"
                 reason: Forbidden
             """;
 
@@ -51,13 +56,26 @@ final class NamespaceGuard {
     private static final String BINDING = """
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingAdmissionPolicyBinding
-            metadata: {name: "%1$s-namespace"}
-            spec: {policyName: "%1$s-namespace", validationActions: [Deny]}
+            metadata: {name: "%1$s-%2$s"}
+            spec:
+              policyName: "%1$s-namespace"
+              validationActions: [Deny]
+              matchResources:
+                matchPolicy: Equivalent
+                namespaceSelector: {matchLabels: {%3$s: "%1$s"}}
+                objectSelector: {}
             """;
 
     private NamespaceGuard() {}
 
-    /** The policy and its binding, for the namespace that has the operator's name. An operator without a namespaced CRD needs none. */
+    /** The Namespace of the manifest. GitOps tools never delete it. */
+    static JsonObject namespaceFor(OperatorDefinition operator) {
+        JsonObject namespace = InstallObjects.object("v1", "Namespace", operator.instance());
+        Json.object(namespace, "metadata").add("labels", InstallObjects.entry(LABEL, operator.instance()));
+        return KeepAnnotations.addTo(namespace);
+    }
+
+    /** The policy and its bindings. An operator without a namespaced CRD needs none. */
     static List<JsonObject> objectsFor(OperatorDefinition operator) {
         String rules = operator.crds().stream()
                 .map(Crd::kind)
@@ -70,7 +88,8 @@ final class NamespaceGuard {
         String name = operator.instance();
         return List.of(
                 InstallObjects.tree(
-                        POLICY.formatted(name, rules, ConversionReviews.PROBE, KeepAnnotations.FLUX, ALLOW)),
-                InstallObjects.tree(BINDING.formatted(name)));
+                        POLICY.formatted(name, rules, ConversionReviews.PROBE, KeepAnnotations.FLUX, ALLOW, LABEL)),
+                InstallObjects.tree(BINDING.formatted(name, "namespace", "kubernetes.io/metadata.name")),
+                InstallObjects.tree(BINDING.formatted(name, "namespace-by-label", LABEL)));
     }
 }

@@ -1,12 +1,16 @@
 package io.operatorlib.internal.install;
 
+import com.google.gson.JsonObject;
 import io.operatorlib.conversion.ConversionServer;
 import io.operatorlib.crd.Crd;
 import io.operatorlib.crd.CrdPolicy;
 import io.operatorlib.internal.access.RequiredPermissions;
+import io.operatorlib.internal.json.Json;
 import io.operatorlib.internal.kube.Names;
+import io.operatorlib.internal.schema.KeepAnnotations;
 import io.operatorlib.internal.webhook.AdmissionRules;
 import io.operatorlib.internal.webhook.ConversionWebhookManager;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +46,21 @@ public record OperatorDefinition(
         if (webhook != null && (webhook.service().isEmpty() || webhook.port() <= 0)) {
             throw new IllegalStateException("in a cluster, the webhooks of " + name
                     + " need a Service and a fixed port: use ConversionServer.behindService(\"" + name + "\")");
+        }
+    }
+
+    /** Throws if the author has added a CRD to the objects that an uninstall deletes. */
+    void refuseAddedCrds() {
+        var added = new ArrayList<>(settings.clusterObjects());
+        settings.optionalObjects().values().forEach(added::addAll);
+        for (JsonObject object : added) {
+            if (Json.text(object, "kind").equals("CustomResourceDefinition")) {
+                String crd = Json.key(object).name();
+                throw new IllegalStateException("the Installation adds the CRD " + crd
+                        + ", so an uninstall would delete all its resources: pass it to Operator.crd instead, or let users apply it"
+                        + " separately. Helm, Argo CD and Flux delete a CRD that leaves their objects. "
+                        + KeepAnnotations.describeProtection(crd));
+            }
         }
     }
 

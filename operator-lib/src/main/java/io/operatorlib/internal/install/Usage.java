@@ -32,7 +32,7 @@ public final class Usage {
 
                 Options of manifest:
                   --namespace NAME          the namespace in which the operator runs
-                  --skip-crds               leaves the CustomResourceDefinitions out of a manifest for OLM too
+                  --skip-crds               accepts a CRD without the annotations that keep GitOps tools from pruning it
                   --output FILE             writes the manifest to a file
 
                 Options of chart:

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 /** The annotations that keep Argo CD, Flux and Helm from deleting an object, such as a CRD, whose deletion takes the users' resources along. */
 public final class KeepAnnotations {
     private static final String ARGO = "argocd.argoproj.io/sync-options";
+    private static final String HELM = "helm.sh/resource-policy";
 
     /** The one for Flux. */
     public static final String FLUX = "kustomize.toolkit.fluxcd.io/prune";
@@ -25,9 +26,15 @@ public final class KeepAnnotations {
                         .distinct()
                         .collect(Collectors.joining(",")));
         annotations.addProperty(FLUX, "disabled");
-        annotations.addProperty("helm.sh/resource-policy", "keep");
+        annotations.addProperty(HELM, "keep");
         Json.object(object, "metadata").add("annotations", annotations);
         return object;
+    }
+
+    /** The advice for a CRD that leaves a manifest. It ends with a command on a line of its own. */
+    public static String describeProtection(String crd) {
+        return "If such a tool has synced it, first run:\n  kubectl annotate --overwrite crd " + crd + " " + ARGO
+                + "=Prune=false,Delete=false " + FLUX + "=disabled " + HELM + "=keep";
     }
 
     /** Tells whether Argo CD and Flux keep an object that has disappeared from their manifests. */

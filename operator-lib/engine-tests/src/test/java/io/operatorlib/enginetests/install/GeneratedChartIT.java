@@ -53,9 +53,11 @@ class GeneratedChartIT {
     private void assertSame(Path helm, Operator operator, String ofHelm, String ofManifest) throws Exception {
         operator.run("chart", folder.toString());
         var expected = new ArrayList<>(objects(operator.installManifest(ofManifest.split(" "))));
-        // Helm does not delete the namespace, so a chart needs no policy that keeps resources out of it
-        expected.removeIf(object -> Json.text(object, "kind").equals("Namespace")
-                || Json.text(object, "metadata", "name").equals("web-namespace"));
+        if (!ofHelm.contains("createNamespace")) {
+            // Helm does not delete the namespace, so the chart needs no policy that keeps resources out of it
+            expected.removeIf(object -> Json.text(object, "kind").equals("Namespace")
+                    || Json.text(object, "metadata", "name").startsWith("web-namespace"));
+        }
         if (!ofManifest.contains("--skip-crds")) {
             expected.addAll(objects(operator.crdManifests().replace("namespace: default", "namespace: web")));
         }
@@ -67,7 +69,7 @@ class GeneratedChartIT {
     @MethodSource("helms")
     void theChartHasTheObjectsOfTheManifest(Path helm) throws Exception {
         assertSame(helm, PLAIN.namespaces(List.of("a")), "-n 123", "--namespace=123");
-        assertSame(helm, FULL, "-n web", "--skip-crds");
+        assertSame(helm, FULL, "-n web --set createNamespace=true", "--skip-crds");
         assertSame(helm, FULL.installation(FULL.installation().withOpenAdmission()), "-n web", "--skip-crds");
         assertSame(helm, FULL.crdPolicy(CrdPolicy.CHECK), "-n web --set replicas=1", "--replicas=1");
         assertSame(helm, FULL.shard(Shard.named("east").withLabels("a")), "-n web", "--skip-crds");

@@ -17,6 +17,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
+import io.kubernetes.client.openapi.models.V1CustomResourceDefinition;
+import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PolicyRule;
 import io.operatorlib.Controller;
 import io.operatorlib.Installation;
@@ -35,12 +37,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class GeneratedManifestTest {
     private static List<String> names(String manifest) {
@@ -107,7 +113,8 @@ class GeneratedManifestTest {
                         "ClusterRoleBinding web",
                         "Deployment web in web",
                         "ValidatingAdmissionPolicy web-namespace",
-                        "ValidatingAdmissionPolicyBinding web-namespace");
+                        "ValidatingAdmissionPolicyBinding web-namespace",
+                        "ValidatingAdmissionPolicyBinding web-namespace-by-label");
         assertThat(manifest).contains("replicas: 1\n", "type: Recreate\n");
         assertThat(grants(manifest)).hasSameElementsAs(grants(PLAIN.rbacManifests()));
     }
@@ -208,23 +215,62 @@ class GeneratedManifestTest {
         assertThat(FULL.installManifest()).isEqualTo(before);
     }
 
-    @Test
-    void noToolDeletesResourcesWithTheManifestOrTheChart(@TempDir Path chart) throws IOException {
-        assertThat(names(FULL.installManifest())).noneMatch(name -> name.startsWith("CustomResourceDefinition"));
-        assertThat(names(FULL.crdPolicy(CrdPolicy.CHECK).installManifest()))
-                .noneMatch(name -> name.startsWith("CustomResourceDefinition"));
-        assertThat(Json.object(objects(PLAIN.installManifest()).get(0), "metadata")
-                        .toString())
-                .contains("Prune=false,Delete=false", "prune\":\"disabled");
+    static List<Named<UnaryOperator<Operator>>> ownersOfCrds() {
+        var mounted = ConversionServer.behindService("web").managedElsewhere(Path.of("certs"));
+        return List.of(
+                Named.of("the operator", operator -> operator),
+                Named.of("an administrator", operator -> operator.crdPolicy(CrdPolicy.CHECK)),
+                Named.of(
+                        "another program",
+                        operator -> operator.crdPolicy(CrdPolicy.CHECK).webhookServer(mounted)));
+    }
 
+    private static Operator withUnprotectedCrd() {
         JsonObject file = Json.parse(Crd.hub(Websites.V2).json());
         Json.object(file, "metadata").remove("annotations");
-        var given = Operator.named("web").crd(Crd.fromManifest(file.toString(), Websites.V2));
-        assertThatThrownBy(() -> given.installManifest("--image=a")).hasMessageContaining("kubectl annotate");
-        assertThat(given.installManifest("--image=a", "--skip-crds")).doesNotContain("CustomResourceDefinition");
-        given.run("chart", chart.toString(), "--image=a");
+        return Operator.named("web").installation(Operators.IMAGE).crd(Crd.fromManifest(file.toString(), Websites.V2));
+    }
+
+    @ParameterizedTest
+    @MethodSource("ownersOfCrds")
+    void noToolDeletesResourcesWithTheManifest(UnaryOperator<Operator> owned) {
+        String manifest = owned.apply(PLAIN).installManifest();
+
+        assertThat(names(manifest))
+                .noneMatch(name -> name.startsWith("CustomResourceDefinition"))
+                .contains("Namespace web", "ValidatingAdmissionPolicy web-namespace");
+        JsonObject namespace = Json.object(objects(manifest).getFirst(), "metadata");
+        assertThat(namespace.toString()).contains("Prune=false,Delete=false", "prune\":\"disabled");
+        assertThat(objects(manifest))
+                .as("a binding that does not depend on the name of the Namespace")
+                .map(object -> Json.at(object, "spec", "matchResources", "namespaceSelector", "matchLabels"))
+                .filteredOn(Objects::nonNull)
+                .contains(namespace.get("labels"));
+
+        Operator unprotected = owned.apply(withUnprotectedCrd());
+        assertThatThrownBy(unprotected::installManifest).hasMessageContaining("kubectl annotate");
+        assertThat(unprotected.installManifest("--skip-crds")).doesNotContain("CustomResourceDefinition");
+    }
+
+    @Test
+    void noToolDeletesTheCrdsOfAChart(@TempDir Path chart) throws IOException {
+        withUnprotectedCrd().run("chart", chart.toString());
+
         assertThat(Files.readString(chart.resolve("crds/" + Websites.CRD.name() + ".yaml")))
                 .contains("Prune=false,Delete=false");
+    }
+
+    @Test
+    void anAddedCrdIsRefusedByTheManifestAndTheChart(@TempDir Path chart) {
+        var model = new V1CustomResourceDefinition().metadata(new V1ObjectMeta().name(Websites.CRD.name()));
+        for (var added :
+                List.of(Operators.IMAGE.add(model), Operators.IMAGE.addOptional("crds", PLAIN.crdManifests()))) {
+            Operator operator = PLAIN.installation(added);
+            String advice = "kubectl annotate --overwrite crd " + Websites.CRD.name();
+
+            assertThatThrownBy(operator::installManifest).hasMessageContainingAll("Operator.crd", advice);
+            assertThatThrownBy(() -> operator.run("chart", chart.toString())).hasMessageContaining(advice);
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.operatorlib.enginetests.install.Operators.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.testing.contract.KubeApiServerProcess;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -64,10 +65,47 @@ class UninstallIT {
                     .successful();
             Await.until("the advice works", () -> kubectl(TRY_BESIDE).output().contains("created"));
 
+            checkNamespacesWithoutTheLabel();
+            checkOverlay();
+
             kubectl("delete --wait=false -f install.yaml").successful();
             assertThat(kubectl("-n default get website a -o jsonpath={.metadata.deletionTimestamp}")
                             .successful())
                     .isEmpty();
         }
+    }
+
+    /** A Namespace of an earlier manifest has only the annotations, and one that a user has created has neither. */
+    private void checkNamespacesWithoutTheLabel() {
+        kubectl("label namespace web operatorlib.io/namespace-of-").successful();
+        kubectl("annotate namespace web operatorlib.io/allow-resources-").successful();
+        Await.until(
+                "it refuses without the label",
+                () -> kubectl(TRY_BESIDE).output().contains(REFUSAL));
+        kubectl("annotate namespace web kustomize.toolkit.fluxcd.io/prune-").successful();
+        Await.until(
+                "it spares a user's namespace",
+                () -> kubectl(TRY_BESIDE).output().contains("created"));
+    }
+
+    private void checkOverlay() throws IOException {
+        Files.writeString(folder.resolve("kustomization.yaml"), "resources: [install.yaml]\nnamespace: platform\n");
+        kubectl("apply --server-side --force-conflicts -k .").successful();
+        String tryMoved = TRY_BESIDE.replace("-n web", "-n platform");
+        Await.until(
+                "it refuses after the overlay", () -> kubectl(tryMoved).output().contains(REFUSAL));
+
+        kubectl("-n platform create rolebinding all --clusterrole=cluster-admin --serviceaccount=platform:web")
+                .successful();
+        Await.until(
+                "the moved operator may create one",
+                () -> kubectl(tryMoved + " --as=system:serviceaccount:platform:web")
+                        .output()
+                        .contains("created"));
+
+        kubectl(kubectl(tryMoved).expect(1).split("kubectl ", 2)[1].strip()).successful();
+        Await.until(
+                "the advice names the moved namespace",
+                () -> kubectl(tryMoved).output().contains("created"));
     }
 }

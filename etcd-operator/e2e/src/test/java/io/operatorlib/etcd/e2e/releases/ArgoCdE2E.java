@@ -10,15 +10,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import testsupport.Checkout;
 import testsupport.Loopback;
 import testsupport.Programs;
+import testsupport.Releases;
 import testsupport.Slow;
 
 /**
@@ -31,6 +35,26 @@ import testsupport.Slow;
 class ArgoCdE2E {
     private static final String GITOPS = "docs/etcd-operator/gitops.md";
     private static final String REFUSAL = "spec.deletionProtection is true";
+    private static final String APP = "apiVersion: example.com/v1\nkind: App\nmetadata: {name: a}\nspec: {size: 1}\n";
+
+    /** An operator that leaves its certificate to another program. */
+    private static final String APPS = """
+            import io.operatorlib.*;
+            import io.operatorlib.conversion.ConversionServer;
+            import io.operatorlib.crd.*;
+
+            record Spec(int size) {}
+
+            void main(String[] args) {
+                var app = Kind.of("example.com", "v1", "App", Spec.class, Void.class);
+                Operator.named("apps")
+                        .crd(Crd.hub(app))
+                        .crdPolicy(CrdPolicy.CHECK)
+                        .controller(Controller.of(app).reconcile(_ -> Plan.withoutStatus()))
+                        .webhookServer(ConversionServer.behindService("apps").managedElsewhere(Path.of("/certs")))
+                        .run(args);
+            }
+            """;
 
     @Test
     void protectedClustersAndAnnotatedBackupsOutlastPruningAndTheDeletionOfAllApplications(@TempDir Path folder)
@@ -79,49 +103,104 @@ class ArgoCdE2E {
         }
     }
 
-    /** No pod runs, because only Argo CD and the API server decide what is deleted. */
-    @Test
-    void resourcesOutlastTheMoveFromAManifestWithCrdsAndTheDeletionOfTheOperator(@TempDir Path folder)
+    /**
+     * Two operators move from the last release's manifests to today's: etcd, and one with {@code managedElsewhere}. The earlier commit also has
+     * their CRDs, and a ConfigMap. No pod runs, because only Argo CD and the API server decide what is deleted.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void resourcesOutlastTheMoveFromTheLastReleaseAndTheDeletionOfTheOperator(boolean overlay, @TempDir Path folder)
             throws Exception {
+        String suffix = overlay ? "-moved" : "";
+        Map<String, String> namespaces = Map.of("etcd", "etcd-operator" + suffix, "apps", "apps" + suffix);
         try (var cluster = new ClusterOfReleases(folder, Programs.helm())) {
             var today = cluster.add("today", Checkout.ROOT);
             cluster.startGarbageCollector();
             try (var argo = new ArgoCd(cluster, today)) {
                 argo.start();
-                // up to 0.6.0, the manifest had the CRDs
-                argo.run("mkdir operator; cp etcd-operator/deploy/{install.yaml,chart/crds/*.yaml} operator");
+                writeManifests(argo, Releases.last().checkout(), namespaces, /* withCrds= */ true);
                 argo.commit();
-                argo.create("operator", "etcd-operator", "path: operator");
-                argo.await(
-                        "the manifest is applied",
-                        () -> Json.text(argo.status("operator"), "sync", "status")
-                                .equals("Synced"));
-                writeCluster(argo, "db", "annotations: {}");
-                argo.run("kubectl wait crd --all --for=condition=Established --timeout=3m\n"
-                        + "for n in default etcd-operator; do kubectl -n $n create -f db/etcd-cluster.yaml; done");
-                String describe = "kubectl get crds,namespaces,etcdclusters -A -o"
+                namespaces.forEach((name, namespace) -> argo.create(name, namespace, "path: " + name));
+                namespaces.keySet().forEach(name -> awaitSync(argo, name));
+                writeCluster(argo, "resources", "annotations: {}");
+                argo.run("mv resources/etcd-cluster.yaml resources/etcd.yaml");
+                argo.write("resources/apps.yaml", APP);
+                argo.run("kubectl wait crd --all --for=condition=Established --timeout=3m");
+                namespaces.forEach((name, namespace) -> createResources(argo, name, namespace));
+                String describe = "kubectl get crds,namespaces,etcdclusters,apps.example.com -A -o"
                         + " 'jsonpath={range .items[*]}{.kind} {.metadata.uid} {.metadata.deletionTimestamp};{end}'";
                 String before = argo.run(describe);
-                assertThat(before).contains("EtcdCluster ");
+                assertThat(before).contains(";EtcdCluster ", ";App ");
+                namespaces.values().forEach(namespace -> argo.run("kubectl -n " + namespace + " get configmap/former"));
 
-                argo.run("rm operator/etcd{clusters,backups,restores}.yaml");
+                writeManifests(argo, Checkout.ROOT, namespaces, /* withCrds= */ false);
                 argo.commit();
-                String commit = argo.run("git rev-parse HEAD").strip();
-                argo.await("the new manifest is synced", () -> {
-                    var operation = Json.object(argo.status("operator"), "operationState");
-                    return Json.text(operation, "syncResult", "revision").equals(commit)
-                            && Json.text(operation, "phase").equals("Succeeded");
+                namespaces.forEach((name, namespace) -> {
+                    awaitSync(argo, name);
+                    assertThat(argo.run("kubectl -n " + namespace + " get configmaps -o name"))
+                            .as("an object without protection is pruned")
+                            .doesNotContain("configmap/former");
+                    String another =
+                            "sed 's/{name: /&new-/' resources/%s.yaml | kubectl -n %s create --dry-run=server -f - || true"
+                                    .formatted(name, namespace);
+                    argo.await(
+                            "a new resource is refused in " + namespace,
+                            () -> argo.run(another).contains("annotate namespace " + namespace + " "));
                 });
                 assertThat(argo.run(describe)).as("after pruning").isEqualTo(before);
 
-                argo.run("kubectl -n argocd delete application operator --wait=false");
+                argo.run("kubectl -n argocd delete applications --all --wait=false");
                 argo.await(
-                        "the Application is gone", () -> argo.find("operator").isEmpty());
-                assertThat(argo.run("kubectl -n etcd-operator get deployments -o name"))
-                        .isEmpty();
+                        "the Applications are gone",
+                        () -> namespaces.keySet().stream()
+                                .allMatch(name -> argo.find(name).isEmpty()));
+                assertThat(argo.run("kubectl get deployments -A -o name")).isEmpty();
                 assertThat(argo.run(describe)).as("after the deletion").isEqualTo(before);
             }
         }
+    }
+
+    /** Renders the manifests of a built checkout into the folders {@code etcd} and {@code apps}. */
+    private static void writeManifests(ArgoCd argo, Path built, Map<String, String> namespaces, boolean withCrds)
+            throws IOException {
+        argo.write("../Apps.java", APPS);
+        argo.run("""
+                rm -rf ../sources etcd apps; mkdir -p ../sources/{etcd,apps} etcd apps
+                built='%s'
+                generate() { '%s/bin/java' -XX:TieredStopAtLevel=1 -cp "$built/etcd-operator/target/lib/*" ../Apps.java "$@"; }
+                cp "$built"/etcd-operator/deploy/base/{namespace,operator}.yaml ../sources/etcd
+                generate manifest --image=apps:1 --output ../sources/apps/install.yaml
+                if %s; then
+                  kubectl create configmap former --dry-run=client -o yaml | tee ../sources/{etcd,apps}/former.yaml
+                  cp "$built"/etcd-operator/deploy/chart/crds/*.yaml ../sources/etcd
+                  grep -q 'kind: CustomResourceDefinition' ../sources/apps/install.yaml || generate crds > ../sources/apps/crds.yaml
+                fi
+                """.formatted(built, System.getProperty("java.home"), withCrds));
+        namespaces.forEach((name, namespace) -> argo.run("""
+                files=$(cd ../sources/%1$s; ls | paste -sd,)
+                printf 'resources: [%%s]\\nnamespace: %2$s\\n' "$files" > ../sources/%1$s/kustomization.yaml
+                kubectl kustomize ../sources/%1$s > %1$s/all.yaml
+                """.formatted(name, namespace)));
+    }
+
+    /** Creates one resource in an ordinary namespace, and one beside the operator. */
+    private static void createResources(ArgoCd argo, String name, String namespace) {
+        argo.run("kubectl create -f resources/" + name + ".yaml");
+        argo.run("kubectl annotate namespace " + namespace + " operatorlib.io/allow-resources=true");
+        argo.await(
+                "a resource is admitted in " + namespace,
+                () -> argo.run("kubectl -n " + namespace + " create -f resources/" + name + ".yaml || true")
+                        .contains(" created"));
+        argo.run("kubectl annotate namespace " + namespace + " operatorlib.io/allow-resources-");
+    }
+
+    private static void awaitSync(ArgoCd argo, String application) {
+        String commit = argo.run("git rev-parse HEAD").strip();
+        argo.await(application + " has synced the last commit", () -> {
+            var operation = Json.object(argo.status(application), "operationState");
+            return Json.text(operation, "syncResult", "revision").equals(commit)
+                    && Json.text(operation, "phase").equals("Succeeded");
+        });
     }
 
     private static void commitManifests(ArgoCd argo, ObjectStore store) throws IOException {

@@ -9,8 +9,8 @@
 {{- end }}
 {{- if .Values.createNamespace }}
 {{- /* The namespace may hold the users' resources, so it outlasts the release. */}}
-{{- $keep := dict "argocd.argoproj.io/sync-options" "Prune=false,Delete=false" "kustomize.toolkit.fluxcd.io/prune" "disabled" "helm.sh/resource-policy" "keep" }}
-{{- $objects = prepend $objects (dict "apiVersion" "v1" "kind" "Namespace" "metadata" (dict "name" .Release.Namespace "annotations" $keep)) }}
+{{- $_ := set $operator.namespace.metadata "name" .Release.Namespace }}
+{{- $objects = prepend $objects $operator.namespace }}
 {{- end }}
 
 {{- /* A listed webhook covers the watched namespaces. One for a built-in kind leaves out the operator's own pods. */}}
@@ -37,6 +37,10 @@
 {{- $hasBudget := ternary .Values.podDisruptionBudget $operator.budgetByDefault (kindIs "bool" .Values.podDisruptionBudget) }}
 {{- if and (gt (int .Values.replicas) 1) $hasBudget }}
 {{- $optional = append $optional $operator.budget }}
+{{- end }}
+{{- /* kubectl deletes the Namespace with the output of helm template */}}
+{{- if .Values.createNamespace }}
+{{- $optional = concat $optional $operator.namespaceGuard }}
 {{- end }}
 {{- range $value, $some := $operator.optionalObjects }}
 {{- if ne (toJson (index $.Values $value)) "false" }}

@@ -55,8 +55,8 @@ final class RemovedBlocksTest {
             authentication: {enabled: true},
             clientService: {%1$s},
             disruptionBudget: {enabled: true},
-            maintenance: {defragmentation: {window: {start: '22:00', end: '04:00'}}, corruptionCheck: {enabled: true},
-                          requests: {defragmentAt: '2001-01-01T00:00:00Z'}},
+            maintenance: {defragmentation: {automatic: true, window: {start: '22:00', end: '04:00'}},
+                          corruptionCheck: {enabled: true}, requests: {defragmentAt: '2001-01-01T00:00:00Z'}},
             restoreFrom: {%4$s, %5$s, %6$s, to: {latest: true}}""".formatted(METADATA, COMPACTION, TEMPLATE, STORE, POD, KEYS), """
             size: 1, version: '3.6.16', storage: {emptyDir: {}}, options: {%s},
             scheduling: {affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [

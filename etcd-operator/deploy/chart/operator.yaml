@@ -143,6 +143,14 @@ rulesForAllNamespaces:
     - list
     - watch
   - apiGroups:
+    - ""
+    resources:
+    - limitranges
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
     - batch
     resources:
     - cronjobs
@@ -437,6 +445,14 @@ rulesForSomeNamespaces:
     - endpoints
     resourceNames:
     - etcd-operator
+    verbs:
+    - get
+    - list
+    - watch
+  - apiGroups:
+    - ""
+    resources:
+    - limitranges
     verbs:
     - get
     - list

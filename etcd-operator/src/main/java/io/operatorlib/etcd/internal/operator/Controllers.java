@@ -37,6 +37,7 @@ import io.operatorlib.etcd.internal.cluster.membership.Survivors;
 import io.operatorlib.etcd.internal.cluster.membership.VersionObserver;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.placement.NodeView;
+import io.operatorlib.etcd.internal.cluster.pods.LimitRangeView;
 import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.pods.PlatformIds;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
@@ -131,6 +132,7 @@ public final class Controllers {
                 .watches(MemberVolume.SELECTION, MemberVolume::clusterOf)
                 .watches(CoreOsOperator.LOCKS, (cluster, operator) -> operator.concerns(cluster))
                 .watches(RestoreRequest.SELECTION, RestoreRequest::target)
+                .watches(LimitRangeView.SELECTION, (cluster, range) -> range.concerns(cluster))
                 .reads(V1Secret.class, NamedSecrets.class, MemberSecrets::interval, MemberSecrets::read)
                 .serverPerResource()
                 .polls(Membership.class, MembershipObserver::interval, new MembershipObserver(etcd))

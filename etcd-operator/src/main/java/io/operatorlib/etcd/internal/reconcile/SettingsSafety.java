@@ -158,7 +158,7 @@ final class SettingsSafety {
                                 + " of memory, which is their limit unless you set their pod.resources"));
     }
 
-    /** The effective spec omits only what the members lack. */
+    /** The effective spec omits only what the members lack. Requests are read from the pods, because a LimitRange can supply them. */
     private Optional<Condition> checkUnstated() {
         var spec = view.spec();
         var weaknesses = new ArrayList<String>();
@@ -175,6 +175,16 @@ final class SettingsSafety {
             weaknesses.add(
                     "the history grows until it fills the quota: set spec.options.autoCompactionMode to periodic, and"
                             + " autoCompactionRetention to 1h, or to \"0\" if a client compacts");
+        }
+        var unrequested = view.inventory().pods().values().stream()
+                .flatMap(pod -> pod.unrequested().stream())
+                .distinct()
+                .sorted()
+                .toList();
+        if (!unrequested.isEmpty()) {
+            weaknesses.add(
+                    "members request no " + String.join(" and no ", unrequested)
+                            + ", so a busy node can starve or evict them: set spec.resources.requests, which restarts one member at a time");
         }
         return weaknesses.isEmpty()
                 ? Optional.empty()

@@ -19,6 +19,7 @@ import io.operatorlib.etcd.Membership;
 import io.operatorlib.etcd.Planned;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
 import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.maintenance.Databases;
@@ -150,11 +151,10 @@ final class OverlappingChangesTest {
                 .filteredOn(Planned.Create.class::isInstance)
                 .singleElement()
                 .satisfies(step -> assertThat(((V1Pod) ((Planned.Create) step).object())
-                                .getSpec()
-                                .getContainers()
-                                .get(0)
-                                .getResources())
-                        .isNull());
+                                .getMetadata()
+                                .getAnnotations()
+                                .get(Annotations.TEMPLATE))
+                        .doesNotContain("resources"));
     }
 
     @Test

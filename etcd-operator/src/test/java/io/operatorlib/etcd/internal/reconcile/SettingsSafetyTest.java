@@ -2,9 +2,12 @@ package io.operatorlib.etcd.internal.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.Gson;
+import io.kubernetes.client.openapi.models.V1ResourceRequirements;
 import io.operatorlib.etcd.Etcd;
 import io.operatorlib.etcd.internal.maintenance.Databases;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +38,25 @@ class SettingsSafetyTest {
             """)
     void aRiskIsNamed(String fields, String reason, String text) {
         var cluster = running(fields);
+        assertThat(cluster.reason(TYPE)).isEqualTo(reason);
+        assertThat(cluster.message(TYPE)).contains(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {}                               | False WeaknessNotStated | request no cpu and no memory
+            {requests: {cpu: 50m}}           | False WeaknessNotStated | request no memory,
+            {requests: {cpu: 1, memory: 1G}} | True Safe               | no problem
+            """)
+    void theRequestsThatAPodLacksAreNamed(String resources, String reason, String text) {
+        var cluster = running(VOLUMES + ",'options':{'autoCompactionMode':'periodic','autoCompactionRetention':'1h'}");
+
+        Objects.requireNonNull(cluster.pods.get("db-b"))
+                .getSpec()
+                .getContainers()
+                .getFirst()
+                .resources(new Gson().fromJson(resources, V1ResourceRequirements.class));
+
         assertThat(cluster.reason(TYPE)).isEqualTo(reason);
         assertThat(cluster.message(TYPE)).contains(text);
     }

@@ -281,6 +281,7 @@ class EtcdExpiryTest {
                         pod.restoreSteps(),
                         pod.owners(),
                         pod.health(),
-                        pod.start());
+                        pod.start(),
+                        pod.unrequested());
     }
 }

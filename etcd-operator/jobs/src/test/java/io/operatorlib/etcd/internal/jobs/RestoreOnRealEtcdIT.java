@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.operatorlib.Meta;
@@ -15,6 +16,7 @@ import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
+import io.operatorlib.etcd.internal.cluster.pods.LimitRangeView;
 import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
@@ -129,6 +131,8 @@ final class RestoreOnRealEtcdIT {
         var parsed = new Gson().fromJson(spec.replace('\'', '"'), ClusterSpec.class);
         return Observed.of(ClusterSpec.KIND, new Resource<>(meta, parsed, null))
                 .owned(IssuedSecret.class, List.of())
+                .owned(V1ConfigMap.class, List.of())
+                .watched(LimitRangeView.class, List.of())
                 .build();
     }
 

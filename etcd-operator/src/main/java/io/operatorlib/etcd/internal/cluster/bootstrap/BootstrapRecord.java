@@ -85,6 +85,9 @@ public record BootstrapRecord(
     /** The revision with which the last restore went on. */
     public static final String RESTORED_REVISION = EtcdCluster.GROUP + "/restored-revision";
 
+    /** On a record from its creation: new pods may get the default requests. Earlier releases did not write it. */
+    private static final String DEFAULT_REQUESTS = EtcdCluster.GROUP + "/default-requests";
+
     private static final String VERSION_PREFIX = "3.";
 
     private static final Gson GSON = new Gson();
@@ -138,6 +141,13 @@ public record BootstrapRecord(
     public static Optional<V1ConfigMap> find(Observed<?, ?> seen) {
         return seen.owned(V1ConfigMap.class, configMapName(seen.meta().name()))
                 .filter(map -> Objects.requireNonNull(map.getMetadata()).getDeletionTimestamp() == null);
+    }
+
+    /** False if an earlier release has created the record. The first pods are planned together with theirs. */
+    public static boolean allowsDefaultRequests(Observed<?, ?> seen) {
+        return find(seen)
+                .map(map -> annotations(map).containsKey(DEFAULT_REQUESTS))
+                .orElse(true);
     }
 
     public static BootstrapRecord read(V1ConfigMap map) {
@@ -211,7 +221,7 @@ public record BootstrapRecord(
         return Map.of("metadata", Map.of("annotations", annotations));
     }
 
-    /** The ConfigMap to create. It has annotations from the start only if it describes a cluster that exists already. */
+    /** The ConfigMap to create. It has the annotations of later states only if it describes a cluster that exists already. */
     public V1ConfigMap configMap(Observed<?, ?> seen) {
         var data = new TreeMap<String, String>();
         data.put("cluster-uid", seen.meta().uid());
@@ -225,6 +235,7 @@ public record BootstrapRecord(
             data.put(seed, seedEntry(seen.meta(), seed));
         }
         var meta = seen.ownedMeta(configMapName(seen.meta().name())).labels(Labels.of(seen.meta()));
+        meta.putAnnotationsItem(DEFAULT_REQUESTS, "true");
         if (!armed.isEmpty()) {
             meta.putAnnotationsItem(ARMED, GSON.toJson(armed));
         }

@@ -37,11 +37,16 @@ public final class Containers {
         this.name = name;
     }
 
+    static Optional<V1Container> findEtcd(V1PodSpec member) {
+        return Objects.requireNonNullElse(member.getContainers(), List.<V1Container>of()).stream()
+                .filter(any -> ETCD.equals(any.getName()))
+                .findFirst();
+    }
+
     /** Gives a container the security context and the pull policy that etcd has in a member's pod. */
     public static void likeEtcd(V1Container container, V1PodSpec member) {
-        member.getContainers().stream()
-                .filter(any -> ETCD.equals(any.getName()))
-                .forEach(etcd -> container
+        findEtcd(member)
+                .ifPresent(etcd -> container
                         .securityContext(etcd.getSecurityContext())
                         .imagePullPolicy(etcd.getImagePullPolicy()));
     }

@@ -14,6 +14,7 @@ import io.kubernetes.client.openapi.models.V1PodAntiAffinity;
 import io.kubernetes.client.openapi.models.V1PodSchedulingGate;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1PodTemplateSpec;
+import io.kubernetes.client.openapi.models.V1ResourceRequirements;
 import io.kubernetes.client.openapi.models.V1Toleration;
 import io.kubernetes.client.openapi.models.V1Volume;
 import io.kubernetes.client.openapi.models.V1VolumeMount;
@@ -114,10 +115,12 @@ public final class MemberPod {
         }
         var pod =
                 PodOverrides.applied(new V1PodTemplateSpec().metadata(defaults).spec(spec(name)), settings);
+        var merged = Objects.requireNonNull(pod.getSpec());
+        var resources = DefaultRequests.complete(seen, merged);
+        Containers.findEtcd(merged).ifPresent(etcd -> etcd.resources(resources));
         if (record.restores(name)) {
             String source = record.restore().orElseThrow();
-            initialData.addTo(
-                    Objects.requireNonNull(pod.getSpec()), source, seen.meta(), template.version(), seedOf(name));
+            initialData.addTo(merged, source, seen.meta(), template.version(), seedOf(name, resources));
             pod = PodOverrides.applied(pod, initialData.pod(source));
             initialData.podLabels(source).forEach(Objects.requireNonNull(pod.getMetadata())::putLabelsItem);
         }
@@ -181,7 +184,7 @@ public final class MemberPod {
         return spec;
     }
 
-    private InitialData.Seed seedOf(String name) {
+    private InitialData.Seed seedOf(String name, @Nullable V1ResourceRequirements resources) {
         return new InitialData.Seed(
                 name,
                 template.peerUrl(seen.meta(), name),
@@ -190,7 +193,7 @@ public final class MemberPod {
                 DATA_VOLUME,
                 DATA_MOUNT,
                 DATA_DIR,
-                template.resources(),
+                resources,
                 template.options(),
                 template.tls() == null || !template.encryptsClients()
                         ? null

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param containers that of etcd, once it has a status; never a sidecar
  * @param problem why the pod does not run; empty if nothing is wrong
  * @param restoreSteps the init containers that restore a snapshot
+ * @param unrequested those of {@code cpu} and {@code memory} of which etcd requests nothing
  */
 public record PodView(
         String namespace,
@@ -55,7 +56,8 @@ public record PodView(
         List<RestoreStep> restoreSteps,
         List<Meta.Owner> owners,
         PodHealth health,
-        PodStart start) {
+        PodStart start,
+        List<String> unrequested) {
     /** The scheduling gate behind which a pod waits until its member is listed. */
     static final String GATE = EtcdCluster.GROUP + "/listed";
 
@@ -190,7 +192,8 @@ public record PodView(
                         .toList(),
                 Ownership.owners(meta),
                 PodHealth.of(pod),
-                PodStart.of(pod));
+                PodStart.of(pod),
+                DefaultRequests.listLacking(spec));
     }
 
     /** A sidecar without a probe is ready for a moment between two crashes. In that moment, the result is not ready. */
@@ -221,7 +224,8 @@ public record PodView(
                 restoreSteps,
                 owners,
                 health,
-                start);
+                start,
+                unrequested);
     }
 
     /** A pod with the metadata that the steps of a plan need. */

@@ -122,9 +122,9 @@ final class PodSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            {}                                    | {}                           | {requests: {cpu: 50m, memory: 192Mi}, limits: {memory: 384Mi}}
+            {}                                    | {}                           | {requests: {cpu: 100m, memory: 256Mi}, limits: {memory: 384Mi}}
             {limits: {cpu: 20m, memory: 128Mi}}   | {}                           | {requests: {cpu: 20m, memory: 384Mi}, limits: {cpu: 20m, memory: 384Mi}}
-            {requests: {memory: 4Gi}}             | {}                           | {requests: {cpu: 50m, memory: 4Gi}, limits: {memory: 4Gi}}
+            {requests: {memory: 4Gi}}             | {}                           | {requests: {cpu: 100m, memory: 4Gi}, limits: {memory: 4Gi}}
             {limits: {cpu: 2}}                    | {limits: {memory: '0.5Gi'}}  | {limits: {memory: '536870912'}}
             """)
     void theProgramOfARestoreHasValidResourcesAndEnoughMemory(String cluster, String own, String expected) {

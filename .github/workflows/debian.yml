@@ -30,7 +30,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ inputs.minutes }}
     container:
-      # Kubernetes 1.37 is built from its module.
+      # Kubernetes 1.38 is built from its module.
       image: golang:1.27-bookworm
       # Tests mount file systems, create namespaces and cgroups, and leave processes for an init to reap.
       options: --privileged --init --cgroupns=host --shm-size=1g

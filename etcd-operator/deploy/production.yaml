@@ -8,7 +8,7 @@ metadata:
   name: db
 spec:
   size: 3
-  version: 3.6.16
+  version: 3.6.18
   deletionProtection: true
   upgradeBackup: hourly
   storage:

@@ -7,7 +7,7 @@ spec:
   disruptionBudget:
     enabled: true
     maxUnavailable: 1
-  version: 3.6.16
+  version: 3.6.18
   repository: registry.example.com/etcd
   upgradePath: [3.5.33]
   paused: false
@@ -99,8 +99,8 @@ metadata:
   name: in-pods
 spec:
   size: 3
-  version: 3.6.16
-  image: registry.example.com/etcd:v3.6.16-hardened
+  version: 3.6.18
+  image: registry.example.com/etcd:v3.6.18-hardened
   legacyDefaults: false
   tls: {clients: Disabled}
   storage:
@@ -120,7 +120,7 @@ metadata:
   name: restored
 spec:
   size: 3
-  version: 3.6.16
+  version: 3.6.18
   tls: {clients: Required}
   restoreFrom:
     store:
@@ -138,7 +138,7 @@ metadata:
   name: restored-by-hand
 spec:
   size: 3
-  version: 3.6.16
+  version: 3.6.18
   tls: {clients: Required}
   restoreFrom:
     volume:
@@ -155,7 +155,7 @@ metadata:
   name: with-google
 spec:
   size: 3
-  version: 3.6.16
+  version: 3.6.18
   tls: {clients: Required}
   restoreFrom:
     serviceAccountName: backups
@@ -168,7 +168,7 @@ metadata:
   name: to-time
 spec:
   size: 3
-  version: 3.6.16
+  version: 3.6.18
   tls: {clients: Required}
   restoreFrom:
     store: {type: S3, path: backups/etcd, secret: s3-credentials}
@@ -181,7 +181,7 @@ metadata:
   name: to-revision
 spec:
   size: 3
-  version: 3.6.16
+  version: 3.6.18
   tls: {clients: Required}
   restoreFrom:
     store: {type: S3, path: backups/etcd, secret: s3-credentials}
@@ -194,7 +194,7 @@ metadata:
   name: to-latest
 spec:
   size: 3
-  version: 3.6.16
+  version: 3.6.18
   tls: {clients: Required}
   restoreFrom:
     store: {type: S3, path: backups/etcd, secret: s3-credentials}

@@ -58,9 +58,9 @@ public record KubectlSession(String head, List<Step> steps) {
         return normal;
     }
 
-    /** The beginning of the version of kubectl that printed the recorded output. Other versions format it differently. */
+    /** The beginning of the version of kubectl that is known to print the recorded output. Others may format it differently. */
     public static String kubectlVersion() {
-        return "v1.37.";
+        return "v1.38.";
     }
 
     /** Reads a recorded session: {@link #SERVER} or {@link #PODS}. */

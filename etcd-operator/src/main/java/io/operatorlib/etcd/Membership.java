@@ -46,7 +46,7 @@ public record Membership(long clusterId, long leader, List<Member> members) {
     /**
      * The member has just answered: a voting member served a quorum read, a learner has caught up with the leader.
      *
-     * @param version the etcd release that it runs, for example {@code 3.6.16}
+     * @param version the etcd release that it runs, for example {@code 3.6.18}
      * @param errors the errors that it reports, such as alarms
      */
     public record Serving(String version, List<String> errors) implements Health {

@@ -44,7 +44,7 @@ class EmptyValuesTest {
     @Test
     void aTemplateThatAnEarlierReleaseHasStoredWithEmptyTextsMatchesItsSpec() {
         String json = """
-                {"version": "3.6.16", "storage": {"persistent": {"size": "1Gi", "storageClassName": ""}},
+                {"version": "3.6.18", "storage": {"persistent": {"size": "1Gi", "storageClassName": ""}},
                  "scheduling": {"priorityClassName": "", "nodeSelector": {"role": ""}}}""";
         var declared = MemberTemplate.of(GSON.fromJson(json, ClusterSpec.class), Optional.empty());
         assertThat(MemberTemplate.parse(json).differingFields(declared)).isEmpty();

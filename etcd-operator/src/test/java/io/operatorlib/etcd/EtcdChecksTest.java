@@ -22,7 +22,7 @@ class EtcdChecksTest {
                         apiVersion: etcd.database.coreos.com/v1
                         kind: EtcdCluster
                         metadata: {name: db}
-                        spec: {size: 3, version: 3.6.16, storage: {persistent: {size: 1Gi}}}
+                        spec: {size: 3, version: 3.6.18, storage: {persistent: {size: 1Gi}}}
                         ---
                         apiVersion: etcd.database.coreos.com/v1
                         kind: EtcdBackup
@@ -30,7 +30,7 @@ class EtcdChecksTest {
                         spec: {cluster: db, store: {type: S3, path: backups/etcd}}
                         """)
                 .patch("grow", CLUSTER, "{\"spec\": {\"size\": 4}}")
-                .patch("upgrade", CLUSTER, "{\"spec\": {\"version\": \"3.7.3\"}}")
+                .patch("upgrade", CLUSTER, "{\"spec\": {\"version\": \"3.7.5\"}}")
                 .patch("shrink", CLUSTER, "{\"spec\": {\"size\": 2}}")
                 .invariant("no write is lost, and no step endangers the quorum", SimulatedEtcd::isSafe)
                 .eventually("the declared members serve", SimulatedEtcd::servesAsDeclared)

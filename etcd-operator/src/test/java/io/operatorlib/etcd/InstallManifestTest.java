@@ -127,7 +127,7 @@ final class InstallManifestTest {
             assertThat(Codec.SHARED
                             .resource(
                                     crd.kind(),
-                                    Json.parse("{\"spec\":{\"version\":\"3.6.16\"},\"status\":" + status + "}"))
+                                    Json.parse("{\"spec\":{\"version\":\"3.6.18\"},\"status\":" + status + "}"))
                             .status())
                     .isNull();
         }

@@ -31,7 +31,7 @@ public record Upgrade(EtcdAdmin admin, String cluster, List<String> versions) {
         return Json.text(status, "version").equals(newest()) && !status.has("rollout") && admin.healthy(cluster, 3);
     }
 
-    /** The progress that the cluster's status shows, for example {@code 3.5.35: 1/3}. */
+    /** The progress that the cluster's status shows, for example {@code 3.5.37: 1/3}. */
     public String progress() {
         return Json.text(status(), "rollout", "progress");
     }

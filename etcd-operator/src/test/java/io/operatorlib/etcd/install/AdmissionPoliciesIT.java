@@ -68,7 +68,7 @@ final class AdmissionPoliciesIT {
                 apiVersion: etcd.database.coreos.com/v1
                 kind: EtcdCluster
                 metadata: {name: %s}
-                spec: {size: 1, version: 3.6.16, %s}
+                spec: {size: 1, version: 3.6.18, %s}
                 """.formatted(name, spec));
     }
 

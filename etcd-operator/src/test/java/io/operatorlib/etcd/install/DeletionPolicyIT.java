@@ -23,7 +23,7 @@ import testsupport.Releases;
 final class DeletionPolicyIT {
     private static final String CLUSTER = """
             {apiVersion: etcd.database.coreos.com/v1, kind: EtcdCluster, metadata: {name: %s},
-             spec: {size: 1, version: 3.6.16%s}}
+             spec: {size: 1, version: 3.6.18%s}}
             ---
             """;
 

@@ -89,7 +89,7 @@ final class TemplatePolicyIT {
     }
 
     private static Path write(Path folder, String kind, JsonObject template) throws Exception {
-        String rest = kind.equals("Cluster") ? "size: 1, version: 3.6.16" : "cluster: db, volume: {claimName: backups}";
+        String rest = kind.equals("Cluster") ? "size: 1, version: 3.6.18" : "cluster: db, volume: {claimName: backups}";
         return Files.writeString(folder.resolve("resource.yaml"), """
                 apiVersion: etcd.database.coreos.com/v1
                 kind: Etcd%s

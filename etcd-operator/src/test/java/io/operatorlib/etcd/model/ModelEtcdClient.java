@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** The operator's client for the model of etcd. Each membership change is a write around which the operator can crash. */
 public final class ModelEtcdClient implements Etcd {
     /** The version of members that are started without one. */
-    public static final String VERSION = "3.6.16";
+    public static final String VERSION = "3.6.18";
 
     public static final EtcdRelease RELEASE = EtcdRelease.parse(VERSION).orElseThrow();
 

@@ -22,7 +22,7 @@ import testsupport.Slow;
 @LargeOnly
 @Sampled
 class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
-    private static final String UPGRADE = "version 3.7.3";
+    private static final String UPGRADE = "version 3.7.5";
 
     private final InstallManifestRbac role = TestCluster.shippedRole();
 
@@ -30,7 +30,7 @@ class EtcdGuidelinesTest extends OperatorContract<TestCluster> {
     protected ChaosScenario<TestCluster> scenario() {
         return EtcdScenarios.ofThree(role)
                 .edit("size 4", cluster -> cluster.resize(4))
-                .destructiveEdit(UPGRADE, cluster -> cluster.version("3.7.3"));
+                .destructiveEdit(UPGRADE, cluster -> cluster.version("3.7.5"));
     }
 
     /** Two replicas of the operator, and a cluster on volumes. */

@@ -112,7 +112,7 @@ final class EtcdScenarios {
     static ChaosScenario<TestCluster> changed(InstallManifestRbac role) {
         var scenario = ChaosScenario.ofFixture(
                         "etcd-changed", sim -> new TestCluster(sim, role).withBudgets(), TestCluster::kubernetes)
-                .setup((_, cluster, _) -> cluster.version("3.5.35").create(3))
+                .setup((_, cluster, _) -> cluster.version("3.5.37").create(3))
                 .eventually(DESIRED, TestCluster::isComplete);
         return EtcdFaults.ofProcesses(specs(sizes(scenario, 1, 3, 5)))
                 .fault(EtcdFaults.aPodAndItsData())
@@ -125,7 +125,7 @@ final class EtcdScenarios {
                         "etcd-changed-on-volumes",
                         sim -> new TestCluster(sim, role).withBudgets().withStorage(),
                         TestCluster::kubernetes)
-                .setup((_, cluster, _) -> cluster.version("3.5.35").createOnVolumes(3))
+                .setup((_, cluster, _) -> cluster.version("3.5.37").createOnVolumes(3))
                 .eventually(DESIRED, TestCluster::isComplete);
         return EtcdFaults.ofStarts(EtcdFaults.ofProcesses(specs(sizes(scenario, 1, 3))))
                 .fault(EtcdFaults.aPod())
@@ -151,7 +151,7 @@ final class EtcdScenarios {
                 })
                 .destructiveEdit("size 1", onceWarned(cluster -> cluster.resize(1)))
                 .destructiveEdit("size 3", onceWarned(cluster -> cluster.resize(3)))
-                .destructiveEdit("version 3.7.3", onceWarned(cluster -> cluster.version("3.7.3")))
+                .destructiveEdit("version 3.7.5", onceWarned(cluster -> cluster.version("3.7.5")))
                 .destructiveEdit("an option", onceWarned(cluster -> cluster.editSpec("options", "{\"maxTxnOps\":256}")))
                 .eventually(
                         DESIRED,
@@ -236,9 +236,9 @@ final class EtcdScenarios {
                         "etcd-upgraded", sim -> new TestCluster(sim, role), TestCluster::kubernetes)
                 .setup((sim, cluster, _) -> {
                     if (sim.scheduler().random().nextBoolean()) {
-                        cluster.withStorage().version("3.5.35").createOnVolumes(3);
+                        cluster.withStorage().version("3.5.37").createOnVolumes(3);
                     } else {
-                        cluster.version("3.5.35").create(3);
+                        cluster.version("3.5.37").create(3);
                     }
                 })
                 .eventually(DESIRED, TestCluster::isComplete);
@@ -246,8 +246,8 @@ final class EtcdScenarios {
     }
 
     private static ChaosScenario<TestCluster> versionsAndOptions(ChaosScenario<TestCluster> scenario) {
-        return scenario.destructiveEdit("version 3.6.16", cluster -> cluster.version("3.6.16"))
-                .destructiveEdit("version 3.7.3", cluster -> cluster.version("3.7.3"))
+        return scenario.destructiveEdit("version 3.6.18", cluster -> cluster.version("3.6.18"))
+                .destructiveEdit("version 3.7.5", cluster -> cluster.version("3.7.5"))
                 .destructiveEdit("an option", cluster -> cluster.editSpec("options", "{\"maxTxnOps\":256}"))
                 .destructiveEdit("no options", cluster -> cluster.editSpec("options", "null"));
     }

@@ -152,12 +152,12 @@ class EtcdSimulationTest {
         });
         scenarios.put("upgrade on volumes", cluster -> {
             runningOnVolumes(cluster);
-            cluster.version("3.7.3");
+            cluster.version("3.7.5");
             cluster.converges(3);
         });
         scenarios.put("upgrade in the pods", cluster -> {
             running(cluster, 3);
-            cluster.version("3.7.3");
+            cluster.version("3.7.5");
             cluster.converges(3);
         });
         scenarios.put("another option, without volumes", cluster -> {

@@ -17,8 +17,8 @@ import testsupport.Slow;
 class EtcdUpgradeSnapshotTest {
     private static final String BACKUPS = "/apis/etcd.database.coreos.com/v1/namespaces/default/etcdbackups";
     private static final String JOBS = "/apis/batch/v1/namespaces/default/jobs";
-    private static final String OLD = "3.5.35";
-    private static final String NEW = "3.6.16";
+    private static final String OLD = "3.5.37";
+    private static final String NEW = "3.6.18";
 
     private static final CrashSample CRASHES = new CrashSample(17, 7);
 
@@ -89,10 +89,10 @@ class EtcdUpgradeSnapshotTest {
             cluster.editSpec("options", "{\"maxTxnOps\":256}");
             cluster.isChanged("--max-txn-ops=256");
             assertThat(snapshots(cluster)).isZero();
-            cluster.version("3.7.3").converges(3);
+            cluster.version("3.7.5").converges(3);
             assertThat(cluster.state().condition("UpgradeSnapshot"))
                     .startsWith("True")
-                    .endsWith("snapshot-0.db before the change from 3.5.35 to 3.7.3");
+                    .endsWith("snapshot-0.db before the change from 3.5.37 to 3.7.5");
             cluster.version(NEW).converges(3);
             assertThat(snapshots(cluster)).isEqualTo(2);
             cluster.isStable();
@@ -155,7 +155,7 @@ class EtcdUpgradeSnapshotTest {
             cluster.kubernetes()
                     .patch(
                             TestCluster.CLUSTERS + "/db",
-                            "{\"spec\":{\"version\":\"3.6.16\",\"image\":\"nonexistent/etcd:v3.6.16\"}}");
+                            "{\"spec\":{\"version\":\"3.6.18\",\"image\":\"nonexistent/etcd:v3.6.18\"}}");
             cluster.eventually(
                     TestCluster.CONVERGED,
                     "a pod cannot run",

@@ -73,14 +73,14 @@ class EtcdUpgradeTest {
     void aVersionThatIsSetBackJustBeforeEtcdAgreesOnTheNewOneIsReached(boolean persistent) {
         for (int millis = 0; millis <= 2_800; millis += 400) {
             try (var sim = Sim.seeded(1)) {
-                var cluster = cluster(sim).withStorage().version("3.6.16");
+                var cluster = cluster(sim).withStorage().version("3.6.18");
                 if (persistent) {
                     cluster.createOnVolumes(1);
                 } else {
                     cluster.create(3);
                 }
                 cluster.converges(cluster.size());
-                cluster.version("3.7.3");
+                cluster.version("3.7.5");
                 cluster.eventually(
                         UPGRADED,
                         "all members run 3.7",
@@ -89,7 +89,7 @@ class EtcdUpgradeTest {
                                         .size()
                                 == cluster.size());
                 sim.pass(Duration.ofMillis(millis + 1));
-                cluster.version("3.6.16");
+                cluster.version("3.6.18");
                 cluster.converges(cluster.size());
             }
         }
@@ -98,18 +98,18 @@ class EtcdUpgradeTest {
     /** Seed 5096 of etcd-upgraded: the member still served its old release, so the operator went on to the next one. */
     @Test
     void aVersionThatIsSetBackWhileAMemberIsAboutToRestartTakesNoSecondMemberDown() {
-        play(false, "3.6.16", cluster -> {
+        play(false, "3.6.18", cluster -> {
             cluster.model().stopsAfter(Duration.ofSeconds(2));
-            cluster.version("3.7.3");
+            cluster.version("3.7.5");
             cluster.eventually(
                     UPGRADED,
                     "two pods have the new image",
                     () -> cluster.kubernetes().list(TestCluster.PODS).stream()
                                     .filter(pod ->
-                                            Json.object(pod, "spec").toString().contains("v3.7.3"))
+                                            Json.object(pod, "spec").toString().contains("v3.7.5"))
                                     .count()
                             == 2);
-            cluster.version("3.6.16");
+            cluster.version("3.6.18");
             cluster.converges(3);
         });
     }
@@ -119,9 +119,9 @@ class EtcdUpgradeTest {
     @Sampled
     void oneEditUpgradesAClusterThroughThreeMinorVersionsAndOneBack(boolean persistent) {
         play(persistent, "3.4.23", cluster -> {
-            cluster.version("3.7.3");
+            cluster.version("3.7.5");
             cluster.converges(3);
-            cluster.version("3.6.16");
+            cluster.version("3.6.18");
             cluster.converges(3);
         });
     }
@@ -136,16 +136,16 @@ class EtcdUpgradeTest {
                 cluster.converges(size);
                 cluster.isStable();
             }
-            cluster.version("3.5.35");
+            cluster.version("3.5.37");
             var shown = new ArrayList<String>();
-            cluster.eventually(UPGRADED, "all members run 3.5.35, and agree on it", () -> {
+            cluster.eventually(UPGRADED, "all members run 3.5.37, and agree on it", () -> {
                 String progress = Json.text(resource(cluster), "status", "rollout", "progress");
                 if (shown.isEmpty() ? !progress.isEmpty() : !progress.equals(shown.get(shown.size() - 1))) {
                     shown.add(progress);
                 }
                 return !shown.isEmpty() && progress.isEmpty() && cluster.isComplete();
             });
-            assertThat(shown).containsExactly("3.5.35: 0/3", "3.5.35: 1/3", "3.5.35: 2/3", "3.5.35: 3/3", "");
+            assertThat(shown).containsExactly("3.5.37: 0/3", "3.5.37: 1/3", "3.5.37: 2/3", "3.5.37: 3/3", "");
         });
     }
 
@@ -154,16 +154,16 @@ class EtcdUpgradeTest {
     @Sampled
     void anOldPatchReleaseIsLeftByAllMembersBeforeTheNextMinorVersion(boolean persistent) {
         play(persistent, "3.5.16", cluster -> {
-            cluster.version("3.6.16");
+            cluster.version("3.6.18");
             cluster.converges(3);
         });
     }
 
     @Test
     void aMemberKeepsItsVolumeAndItsIdThroughAnUpgrade() {
-        play(true, "3.6.16", cluster -> {
+        play(true, "3.6.18", cluster -> {
             var before = cluster.state().listed();
-            cluster.version("3.7.3");
+            cluster.version("3.7.5");
             cluster.converges(3);
             assertThat(cluster.state().listed()).isEqualTo(before);
         });
@@ -177,7 +177,7 @@ class EtcdUpgradeTest {
             for (var pod : cluster.kubernetes().list(TestCluster.PODS)) {
                 upgradeByHand(cluster, pod);
             }
-            cluster.version("3.6.16");
+            cluster.version("3.6.18");
             cluster.converges(3);
             assertThat(cluster.state().listed()).doesNotContainAnyElementsOf(before);
         });
@@ -200,10 +200,10 @@ class EtcdUpgradeTest {
 
     @Test
     void aHibernatedClusterIsUpgradedWhenItResumes() {
-        play(true, "3.5.35", cluster -> {
+        play(true, "3.5.37", cluster -> {
             cluster.resize(0);
             cluster.isHibernated(3);
-            cluster.version("3.7.3");
+            cluster.version("3.7.5");
             cluster.resize(3);
             cluster.converges(3);
         });
@@ -214,7 +214,7 @@ class EtcdUpgradeTest {
     @MethodSource("onVolumes")
     @Sampled
     void anOptionReachesAllMembers(boolean persistent) {
-        play(persistent, "3.6.16", cluster -> {
+        play(persistent, "3.6.18", cluster -> {
             cluster.editSpec("options", "{\"maxTxnOps\": 256}");
             cluster.isChanged("--max-txn-ops=256");
         });
@@ -222,7 +222,7 @@ class EtcdUpgradeTest {
 
     @Test
     void aLabelReachesAllPodsWithoutARestart() {
-        play(false, "3.6.16", cluster -> {
+        play(false, "3.6.18", cluster -> {
             var processes = cluster.model().running(_ -> true);
             cluster.editSpec("pod", "{\"labels\": {\"team\": \"storage\"}}");
             cluster.isChanged("\"team\":\"storage\"");
@@ -234,8 +234,8 @@ class EtcdUpgradeTest {
     @MethodSource("onVolumes")
     @Sampled
     void anImageThatCannotBePulledCostsOneMemberUntilItIsCorrected(boolean persistent) {
-        play(persistent, "3.6.16", cluster -> {
-            cluster.editSpec("image", "\"nonexistent/etcd:v3.6.16\"");
+        play(persistent, "3.6.18", cluster -> {
+            cluster.editSpec("image", "\"nonexistent/etcd:v3.6.18\"");
             tells(cluster, "Ready", "ErrImagePull", "correct it");
             assertThat(cluster.model().running(cluster.model()::canRead)).hasSizeGreaterThanOrEqualTo(2);
             cluster.editSpec("image", "null");
@@ -247,7 +247,7 @@ class EtcdUpgradeTest {
     @MethodSource("onVolumes")
     @Sampled
     void anImageWithAnotherReleaseReachesNoSecondMember(boolean persistent) {
-        play(persistent, "3.6.16", cluster -> {
+        play(persistent, "3.6.18", cluster -> {
             cluster.runtime().contains("mirror/etcd:v3.6.20", "3.6.11");
             cluster.editSpec("repository", "\"mirror/etcd\"");
             cluster.version("3.6.20");
@@ -255,7 +255,7 @@ class EtcdUpgradeTest {
             assertThat(cluster.model().running(process -> process.release.patch() == 11))
                     .hasSize(1);
             cluster.editSpec("repository", "null");
-            cluster.version("3.6.16");
+            cluster.version("3.6.18");
             cluster.converges(3);
         });
     }
@@ -264,7 +264,7 @@ class EtcdUpgradeTest {
     @ValueSource(booleans = {true, false})
     void aPinnedImageThatWasForgottenIsReportedByASingleMemberUntilItIsCorrected(boolean persistent) {
         play(EtcdUpgradeTest::cluster, cluster -> {
-            cluster.version("3.6.16").editSpec("image", "\"mirror/etcd:v3.6.16\"");
+            cluster.version("3.6.18").editSpec("image", "\"mirror/etcd:v3.6.18\"");
             if (persistent) {
                 cluster.withStorage().createOnVolumes(1);
             } else {
@@ -274,7 +274,7 @@ class EtcdUpgradeTest {
 
             cluster.version("3.6.20");
 
-            tells(cluster, "Ready", "runs etcd 3.6.16", "should contain 3.6.20");
+            tells(cluster, "Ready", "runs etcd 3.6.18", "should contain 3.6.20");
             assertThat(cluster.state().condition("Ready")).startsWith("False WrongVersion");
             assertThat(cluster.state().condition("Available")).startsWith("True");
             assertThat(message(cluster, "SpecAccepted")).contains("the members differ from the spec");
@@ -287,7 +287,7 @@ class EtcdUpgradeTest {
     @ValueSource(booleans = {true, false})
     void aSingleMemberDoesNotSkipAnIntermediateReleaseThatCannotBePulled(boolean persistent) {
         play(EtcdUpgradeTest::cluster, cluster -> {
-            cluster.runtime().lacks("3.5.35");
+            cluster.runtime().lacks("3.5.37");
             if (persistent) {
                 cluster.version("3.5.30").withStorage().createOnVolumes(1);
             } else {
@@ -295,10 +295,10 @@ class EtcdUpgradeTest {
             }
             cluster.converges(1);
 
-            cluster.version("3.6.16");
+            cluster.version("3.6.18");
             cluster.sim().pass(Duration.ofMinutes(8));
             assertThat(cluster.model().running(_ -> true)).isEmpty();
-            assertThat(cluster.state().condition("Ready")).contains("3.5.35");
+            assertThat(cluster.state().condition("Ready")).contains("3.5.37");
 
             cluster.editSpec("upgradePath", "[\"3.5.33\"]");
             cluster.converges(1);
@@ -308,9 +308,9 @@ class EtcdUpgradeTest {
     @Test
     void anImageOfALaterVersionExitsBeforeItJoinsAnOldCluster() {
         play(false, "3.4.23", cluster -> {
-            cluster.runtime().contains("mirror/etcd:v3.5.35", "3.6.16");
+            cluster.runtime().contains("mirror/etcd:v3.5.37", "3.6.18");
             cluster.editSpec("repository", "\"mirror/etcd\"");
-            cluster.version("3.5.35");
+            cluster.version("3.5.37");
             tells(cluster, "Ready", "correct it");
             assertThat(cluster.model().running(cluster.model()::canRead)).hasSize(3);
             cluster.editSpec("repository", "null");
@@ -319,14 +319,14 @@ class EtcdUpgradeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.8.0", "3.5.35"})
+    @ValueSource(strings = {"3.8.0", "3.5.37"})
     void aVersionThatCannotBeReachedChangesNothing(String version) {
-        play(false, "3.7.3", cluster -> {
+        play(false, "3.7.5", cluster -> {
             var processes = cluster.model().running(_ -> true);
             cluster.version(version);
             tells(cluster, "SpecAccepted", version);
             assertThat(cluster.model().running(_ -> true)).isEqualTo(processes);
-            cluster.version("3.7.3");
+            cluster.version("3.7.5");
             cluster.converges(3);
         });
     }
@@ -364,7 +364,7 @@ class EtcdUpgradeTest {
                             cluster.version("3.4.23").create(3);
                             cluster.converges(3);
                             cluster.isStable();
-                            cluster.version("3.7.3");
+                            cluster.version("3.7.5");
                             cluster.converges(3);
                         }));
         return String.valueOf(failure);

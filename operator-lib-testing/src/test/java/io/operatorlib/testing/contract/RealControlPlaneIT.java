@@ -64,7 +64,7 @@ class RealControlPlaneIT implements EscalationContract, NamespaceDeletionContrac
     @Test
     void ourDefaultRolesHaveThePermissionsOfTheRealOnes() {
         Assumptions.assumeTrue(
-                Json.text(get("/version").body(), "minor").startsWith("37"), "the roles are those of Kubernetes 1.37");
+                Json.text(get("/version").body(), "minor").startsWith("38"), "the roles are those of Kubernetes 1.38");
         for (JsonObject role : ApiServerInternals.builtInRoles()) {
             if (role.has("rules")) {
                 var key = Json.key(role);

@@ -158,7 +158,7 @@ class MigrationPageE2E {
         Await.until("the old etcd serves", () -> admin.serves("shop-etcd-0"));
         long lease = fill(run(kubectl, "kubectl get pod shop-etcd-0 -o jsonpath='http://{.status.podIP}:2379'"));
 
-        var commands = BLOCK.matcher(Files.readString(PAGE).replace("3.6.16", shared.newestEtcd()))
+        var commands = BLOCK.matcher(Files.readString(PAGE).replace("3.6.18", shared.newestEtcd()))
                 .results()
                 .flatMap(block -> List.of(block.group(1).split("(?m)^(?=kubectl)", -1)).stream())
                 .toList();

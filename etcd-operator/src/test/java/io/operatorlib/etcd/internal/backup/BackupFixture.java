@@ -42,7 +42,7 @@ final class BackupFixture {
     static final String S3 = "'store':{'type':'S3','path':'backups/etcd','secret':'s3'}";
     static final String IMAGE = "registry.example.com/etcd-operator:2";
     static final String STORED = """
-            {"key":"etcd/ns/db/20300101T000000Z.db","sizeBytes":4096,"revision":17,"sha256":"ab","version":"3.6.16",
+            {"key":"etcd/ns/db/20300101T000000Z.db","sizeBytes":4096,"revision":17,"sha256":"ab","version":"3.6.18",
             "takenAt":"2030-01-01T00:00:00Z","verified":true}""".replace("\n", "");
 
     private static final Instant MADE = Instant.parse("2029-12-31T02:35:00Z");
@@ -66,7 +66,7 @@ final class BackupFixture {
     /** @param spec as a user writes it, with single quotation marks */
     BackupFixture(String spec) {
         this.spec = spec;
-        cluster("{'size':3,'version':'3.6.16'}");
+        cluster("{'size':3,'version':'3.6.18'}");
         member("db-a", "null");
     }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The gauges on which the alerts for backups rest. */
 final class BackupGaugesTest {
     private static final String ONCE = "{'cluster':'db'," + BackupFixture.S3 + "}";
-    private static final String HIBERNATED = "{'size':0,'version':'3.6.16'}";
+    private static final String HIBERNATED = "{'size':0,'version':'3.6.18'}";
 
     @Test
     void thePhaseFollowsTheLastJob() {

@@ -78,7 +78,7 @@ final class BackupReconcilerTest {
     void theClusterIsStoredBesideItsData() {
         var map = new BackupFixture(ONCE).created(V1ConfigMap.class).orElseThrow();
         assertThat(map.getData().get("etcdcluster.json"))
-                .contains("\"spec\":{\"size\":3,\"version\":\"3.6.16\"}")
+                .contains("\"spec\":{\"size\":3,\"version\":\"3.6.18\"}")
                 .doesNotContain("uid");
     }
 

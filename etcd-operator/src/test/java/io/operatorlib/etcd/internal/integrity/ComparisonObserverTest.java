@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is a finding, and what only looks like one. */
 final class ComparisonObserverTest {
-    private static final String SPEC = "{'size':3,'version':'3.6.16'}";
+    private static final String SPEC = "{'size':3,'version':'3.6.18'}";
 
     private final ClusterFixture cluster = new ClusterFixture(SPEC).formed().known();
     private final Map<String, FakeMember> members = new TreeMap<>();
@@ -178,7 +178,7 @@ final class ComparisonObserverTest {
 
     @Test
     void nothingIsHashedWithMixedReleasesASilentMemberOrWhenItIsTurnedOff() {
-        cluster.releases.put("db-b", "3.7.3");
+        cluster.releases.put("db-b", "3.7.5");
         cluster.known();
         polls(1);
         cluster.releases.clear();

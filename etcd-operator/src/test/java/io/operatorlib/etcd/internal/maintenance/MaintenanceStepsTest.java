@@ -43,7 +43,7 @@ final class MaintenanceStepsTest {
     private static final String NOSPACE = "memberID:1 alarm:NOSPACE ";
 
     private static String spec(String more) {
-        return "{'size':3,'version':'3.6.16'" + more + "}";
+        return "{'size':3,'version':'3.6.18'" + more + "}";
     }
 
     private static ClusterFixture cluster(String more, long size, long inUse, String... alarms) {

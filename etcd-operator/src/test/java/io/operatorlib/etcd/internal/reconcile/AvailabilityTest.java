@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is reported and done when members do not answer, share a node, or are drained. */
 final class AvailabilityTest {
-    private static final String PERSISTENT = "{'size':3,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}}";
+    private static final String PERSISTENT = "{'size':3,'version':'3.6.18','storage':{'persistent':{'size':'1Gi'}}}";
 
     private static String with(String fields) {
         return PERSISTENT.replace("{'size':3,", "{'size':3," + fields + ",");
@@ -219,7 +219,7 @@ final class AvailabilityTest {
             """)
     void aBudgetNeverGivesUpDataOrAQuorumThatCouldBeKept(
             int size, boolean volumes, int declared, int kept, boolean valid) {
-        var spec = new ClusterFixture("{'size':" + size + ",'version':'3.6.16','disruptionBudget':{'maxUnavailable':"
+        var spec = new ClusterFixture("{'size':" + size + ",'version':'3.6.18','disruptionBudget':{'maxUnavailable':"
                         + declared + "}" + (volumes ? ",'storage':{'persistent':{'size':'1Gi'}}}" : "}"))
                 .seen()
                 .spec();

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the conditions of a cluster tell its users. */
 final class ClusterConditionsTest {
-    private static final String THREE = "{'size':3,'version':'3.6.16'}";
+    private static final String THREE = "{'size':3,'version':'3.6.18'}";
 
     @ParameterizedTest
     @ValueSource(strings = {"3.4.3", "3.4.21", "3.5.3", "v3.5.5"})
@@ -28,7 +28,7 @@ final class ClusterConditionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.4.22", "3.5.6", "3.6.0", "v3.7.3"})
+    @ValueSource(strings = {"3.4.22", "3.5.6", "3.6.0", "v3.7.5"})
     void aVersionForProductionIsAccepted(String version) {
         assertThat(new ClusterFixture("{'size':3,'version':'" + version + "'}").reason("SpecAccepted"))
                 .isEqualTo("True Accepted");
@@ -49,7 +49,7 @@ final class ClusterConditionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.6.11", "3.7.3"})
+    @ValueSource(strings = {"3.6.11", "3.7.5"})
     void aMemberThatRunsAnotherReleaseThanDeclaredIsReportedAndNotChanged(String release) {
         var cluster = new ClusterFixture(THREE).formed();
         var steps = cluster.known().steps();
@@ -78,7 +78,7 @@ final class ClusterConditionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"32Mi", "128Mi"})
     void aClusterStartsWithALargeLimitOfRequests(String limit) {
-        var cluster = new ClusterFixture("{'size':3,'version':'3.6.16','options':{'maxRequestBytes':'" + limit + "'}}");
+        var cluster = new ClusterFixture("{'size':3,'version':'3.6.18','options':{'maxRequestBytes':'" + limit + "'}}");
         assertThat(Planned.steps(cluster.plan())).isNotEmpty();
         assertThat(cluster.reason("SpecAccepted")).isEqualTo("True Accepted");
     }
@@ -106,7 +106,7 @@ final class ClusterConditionsTest {
 
     @Test
     void aTimeIsNoNumberOfRevisions() {
-        var cluster = new ClusterFixture("{'size':3,'version':'3.6.16','options':"
+        var cluster = new ClusterFixture("{'size':3,'version':'3.6.18','options':"
                 + "{'autoCompactionMode':'revision','autoCompactionRetention':'30m'}}");
         assertThat(Planned.steps(cluster.plan())).isEmpty();
         assertThat(cluster.message("SpecAccepted"))
@@ -122,7 +122,7 @@ final class ClusterConditionsTest {
                 "'maxRequestBytes':'129Mi'"
             })
     void sizesThatEtcdCannotUseAreRefused(String option) {
-        var cluster = new ClusterFixture("{'size':3,'version':'3.6.16','options':{" + option + "}}");
+        var cluster = new ClusterFixture("{'size':3,'version':'3.6.18','options':{" + option + "}}");
         assertThat(Planned.steps(cluster.plan())).isEmpty();
         assertThat(cluster.message("SpecAccepted")).contains("Bytes is ", "must be at least");
     }
@@ -130,11 +130,11 @@ final class ClusterConditionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             'options':{'quotaBackendBytes':4294967296}            | 'options':{'quotaBackendBytes':'4Gi'}
-            'version':'v3.6.16'                                   | 'version':'3.6.16'
-            'version':'3.6.16','image':'quay.io/coreos/etcd:v3.6.16' | 'version':'v3.6.16'
-            'version':'3.6.16','repository':'quay.io/coreos/etcd' | 'version':'3.6.16','options':{}
+            'version':'v3.6.18'                                   | 'version':'3.6.18'
+            'version':'3.6.18','image':'quay.io/coreos/etcd:v3.6.18' | 'version':'v3.6.18'
+            'version':'3.6.18','repository':'quay.io/coreos/etcd' | 'version':'3.6.18','options':{}
             'storage':{'persistent':{'size':'1Gi'}}               | 'storage':{'persistent':{'size':'1024Mi','retention':'Delete'}}
-            'storage':{'emptyDir':{}}                             | 'version':'3.6.16'
+            'storage':{'emptyDir':{}}                             | 'version':'3.6.18'
             'resources':{'limits':{'cpu':'1','memory':'1Gi'}}     | 'resources':{'limits':{'memory':'1024Mi','cpu':'1000m'}}
             'scheduling':{'nodeSelector':{'a':'1','b':'2'}}       | 'scheduling':{'nodeSelector':{'b':'2','a':'1'},'antiAffinity':'Preferred'}
             'scheduling':{'tolerations':[{'key':'a'},{'key':'b'}]} | 'scheduling':{'tolerations':[{'key':'b'},{'operator':'Equal','key':'a'}]}
@@ -148,8 +148,8 @@ final class ClusterConditionsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            'version':'3.6.16'                              | 'version':'3.6.15'
-            'version':'3.6.16'                              | 'image':'example.com/etcd:v3.6.16'
+            'version':'3.6.18'                              | 'version':'3.6.15'
+            'version':'3.6.18'                              | 'image':'example.com/etcd:v3.6.18'
             'options':{'maxTxnOps':128}                     | 'options':{'maxTxnOps':129}
             'scheduling':{'tolerations':[{'key':'a'}]}      | 'scheduling':{'tolerations':[{'key':'b'}]}
             'options':{'autoCompactionMode':'revision','autoCompactionRetention':'1'} | 'options':{'autoCompactionMode':'revision','autoCompactionRetention':'3600'}
@@ -166,7 +166,7 @@ final class ClusterConditionsTest {
     }
 
     private static String spec(String fields) {
-        return "{'size':3," + (fields.contains("'version'") ? "" : "'version':'3.6.16',") + fields + "}";
+        return "{'size':3," + (fields.contains("'version'") ? "" : "'version':'3.6.18',") + fields + "}";
     }
 
     @Test

@@ -27,7 +27,7 @@ final class ClusterGaugesTest {
                 "Degraded",
                 3,
                 1,
-                "3.6.16",
+                "3.6.18",
                 "1",
                 "db-a",
                 "db-client",
@@ -87,11 +87,11 @@ final class ClusterGaugesTest {
     }
 
     private static Resource<ClusterSpec, ClusterStatus> cluster(@Nullable ClusterStatus status) {
-        var seen = new ClusterFixture("{'size':3,'version':'3.6.16'}").seen();
+        var seen = new ClusterFixture("{'size':3,'version':'3.6.18'}").seen();
         return new Resource<>(seen.meta(), seen.spec(), status);
     }
 
     private static MemberStatus member(String name, String role, String health, @Nullable String message) {
-        return new MemberStatus(name, "1", role, health, "3.6.16", message, null, null);
+        return new MemberStatus(name, "1", role, health, "3.6.18", message, null, null);
     }
 }

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 
 /** The steps that follow from what was observed. */
 final class ClusterReconcilerTest {
-    private static final String THREE = "{'size':3,'version':'3.6.16'}";
-    private static final String PERSISTENT = "{'size':3,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}}";
+    private static final String THREE = "{'size':3,'version':'3.6.18'}";
+    private static final String PERSISTENT = "{'size':3,'version':'3.6.18','storage':{'persistent':{'size':'1Gi'}}}";
 
     @Test
     void theBootstrapRecordIsCreatedBeforeTheFirstPod() {
@@ -61,11 +61,11 @@ final class ClusterReconcilerTest {
 
     @Test
     void aMissingSizeNeverRemovesMembers() {
-        var cluster = new ClusterFixture(THREE).formed().known().edited("{'version':'3.6.16'}");
+        var cluster = new ClusterFixture(THREE).formed().known().edited("{'version':'3.6.18'}");
         assertThat(cluster.steps()).isEmpty();
         assertThat(cluster.reason("Ready")).isEqualTo("False SpecInvalid");
         assertThat(cluster.reason("SpecAccepted")).startsWith("False ");
-        assertThat(new ClusterFixture(THREE).edited("{'version':'3.6.16'}").steps())
+        assertThat(new ClusterFixture(THREE).edited("{'version':'3.6.18'}").steps())
                 .isEmpty();
     }
 
@@ -136,7 +136,7 @@ final class ClusterReconcilerTest {
 
     @Test
     void theDisruptionBudgetProtectsAllMembersBeforeTheClusterShrinks() {
-        var cluster = new ClusterFixture(THREE).formed().known().edited("{'size':1,'version':'3.6.16'}");
+        var cluster = new ClusterFixture(THREE).formed().known().edited("{'size':1,'version':'3.6.18'}");
         assertThat(cluster.steps()).as("the budget first").isEmpty();
         var budget = budget(cluster);
         assertThat(Objects.requireNonNull(budget.getSpec()).getMinAvailable()).isEqualTo(new IntOrString(3));
@@ -235,7 +235,7 @@ final class ClusterReconcilerTest {
     void aPausedClusterIsObservedAndNotChanged() {
         var cluster = new ClusterFixture(THREE).formed();
         cluster.pods.remove("db-a");
-        cluster.known().edited("{'size':3,'version':'3.6.16','paused':true}");
+        cluster.known().edited("{'size':3,'version':'3.6.18','paused':true}");
         assertThat(Planned.steps(cluster.plan())).isEmpty();
         assertThat(cluster.reason("Ready")).isEqualTo("False Paused");
         assertThat(Objects.requireNonNull(cluster.plan().status()).members()).hasSize(3);
@@ -243,7 +243,7 @@ final class ClusterReconcilerTest {
 
     @Test
     void sizeZeroWithoutVolumesIsRefused() {
-        var cluster = new ClusterFixture(THREE).formed().known().edited("{'size':0,'version':'3.6.16'}");
+        var cluster = new ClusterFixture(THREE).formed().known().edited("{'size':0,'version':'3.6.18'}");
         assertThat(Planned.steps(cluster.plan())).isEmpty();
         assertThat(cluster.reason("SpecAccepted")).isEqualTo("False SpecInvalid");
     }
@@ -253,17 +253,17 @@ final class ClusterReconcilerTest {
         var cluster = new ClusterFixture(THREE)
                 .formed()
                 .known()
-                .edited("{'size':3,'version':'3.6.16','legacy':{'TLS':{'static':{'operatorSecret':'s'}}}}");
+                .edited("{'size':3,'version':'3.6.18','legacy':{'TLS':{'static':{'operatorSecret':'s'}}}}");
         assertThat(Planned.steps(cluster.plan())).isEmpty();
         assertThat(cluster.reason("SpecAccepted")).isEqualTo("False SpecInvalid");
         assertThat(cluster.plan().conditions().toString()).contains("spec.legacy contains TLS");
-        cluster.edited("{'size':3,'version':'3.6.16','legacy':{'pod':{'busyboxImage':'busybox'}}}");
+        cluster.edited("{'size':3,'version':'3.6.18','legacy':{'pod':{'busyboxImage':'busybox'}}}");
         assertThat(cluster.reason("SpecAccepted")).startsWith("True");
     }
 
     @Test
     void hibernationIsRecordedBeforeTheFirstPodIsDeleted() {
-        var zero = "{'size':0,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}}";
+        var zero = "{'size':0,'version':'3.6.18','storage':{'persistent':{'size':'1Gi'}}}";
         var cluster = new ClusterFixture(PERSISTENT).formed().known().edited(zero);
         assertThat(cluster.steps())
                 .singleElement()
@@ -294,7 +294,7 @@ final class ClusterReconcilerTest {
         var cluster = new ClusterFixture(PERSISTENT)
                 .formed()
                 .known()
-                .edited("{'size':0,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}}");
+                .edited("{'size':0,'version':'3.6.18','storage':{'persistent':{'size':'1Gi'}}}");
         cluster.maps.get(0).getMetadata().putAnnotationsItem(BootstrapRecord.HIBERNATING, "true");
         assertThat(Planned.steps(cluster.plan()))
                 .filteredOn(Planned.Apply.class::isInstance)

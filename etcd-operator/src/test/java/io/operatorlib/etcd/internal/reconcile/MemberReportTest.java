@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MemberReportTest {
     private final ClusterFixture cluster = new ClusterFixture(
-                    "{'size':3,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}}")
+                    "{'size':3,'version':'3.6.18','storage':{'persistent':{'size':'1Gi'}}}")
             .formed()
             .known();
 
@@ -135,7 +135,7 @@ class MemberReportTest {
 
     @Test
     void aSecondVoterThatHasJustBeenPromotedIsAChangeUntilItStaysSilent() {
-        cluster.edited("{'size':1,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}}");
+        cluster.edited("{'size':1,'version':'3.6.18','storage':{'persistent':{'size':'1Gi'}}}");
         silence("{phase: Running, conditions: [{type: Ready, status: 'True', lastTransitionTime: %s}]}");
         cluster.pods.remove("db-b");
         cluster.claims.remove("db-b");
@@ -201,7 +201,7 @@ class MemberReportTest {
     @Test
     void aLostMemberDoesNotCountAsReplacedWithoutAQuorum() {
         cluster.edited(
-                "{'size':3,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}},'maintenance':{'requests':{'replaceMember':'db-a'}}}");
+                "{'size':3,'version':'3.6.18','storage':{'persistent':{'size':'1Gi'}},'maintenance':{'requests':{'replaceMember':'db-a'}}}");
         cluster.pods.remove("db-a");
         cluster.claims.remove("db-a");
         cluster.notReady("db-c").failsWith(EtcdException.Reason.NO_QUORUM, "no quorum");

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** How often etcd is observed. */
 final class MembershipObserverTest {
-    private final ClusterFixture cluster = new ClusterFixture("{'size':3,'version':'3.6.16'}").formed();
+    private final ClusterFixture cluster = new ClusterFixture("{'size':3,'version':'3.6.18'}").formed();
 
     @Test
     void aClusterInItsDesiredStateIsObservedSeldom() {
@@ -24,7 +24,7 @@ final class MembershipObserverTest {
 
     @Test
     void thatHoldsForAPausedClusterToo() {
-        cluster.known().edited("{'size':5,'version':'3.6.16','paused':true}");
+        cluster.known().edited("{'size':5,'version':'3.6.18','paused':true}");
         assertThat(interval()).isGreaterThanOrEqualTo(Duration.ofSeconds(10));
         cluster.notReady("db-b");
         assertThat(interval()).isLessThanOrEqualTo(Duration.ofSeconds(1));
@@ -32,7 +32,7 @@ final class MembershipObserverTest {
 
     @Test
     void duringAChangeEtcdIsObservedSeveralTimesASecond() {
-        cluster.known().edited("{'size':5,'version':'3.6.16'}");
+        cluster.known().edited("{'size':5,'version':'3.6.18'}");
         assertThat(interval()).isLessThan(Duration.ofMillis(200));
     }
 

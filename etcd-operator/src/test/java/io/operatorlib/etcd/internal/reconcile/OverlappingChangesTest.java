@@ -36,7 +36,7 @@ final class OverlappingChangesTest {
     private static final String MEMORY = ",'resources':{'limits':{'memory':'1Gi'}}";
 
     private static String spec(int size, String more) {
-        return "{'size':" + size + ",'version':'3.6.16'" + more + "}";
+        return "{'size':" + size + ",'version':'3.6.18'" + more + "}";
     }
 
     private static ClusterFixture running(String more) {
@@ -132,7 +132,7 @@ final class OverlappingChangesTest {
 
     @Test
     void anUpgradeThatWaitsForItsSnapshotDoesNotDelayTheRepairOfAnAlarm() {
-        var cluster = running("").edited(spec(3, ",'upgradeBackup':'nightly'").replace("3.6.16", "3.7.3"));
+        var cluster = running("").edited(spec(3, ",'upgradeBackup':'nightly'").replace("3.6.18", "3.7.5"));
         cluster.alarms = List.of("memberID:1 alarm:NOSPACE ");
         cluster.databases = new Databases(cluster.known().membership.known().orElseThrow().members().stream()
                 .map(member -> new Etcd.Database(member.id(), 2L << 30, 1 << 20, 7, true))
@@ -191,14 +191,14 @@ final class OverlappingChangesTest {
 
     @Test
     void aMemberWithoutAVolumeOrAQuorumGetsBackTheOfficialImageOfAnOldVersion() {
-        var cluster = new ClusterFixture("{'size':3,'version':'3.5.35','repository':'typo/etcd'}")
+        var cluster = new ClusterFixture("{'size':3,'version':'3.5.37','repository':'typo/etcd'}")
                 .formed()
                 .known();
         crash(cluster, "db-a");
-        cluster.edited("{'size':3,'version':'3.5.35'}")
+        cluster.edited("{'size':3,'version':'3.5.37'}")
                 .failsWith(EtcdException.Reason.NO_LEADER, EtcdException.NO_LEADER);
         assertThat(Planned.steps(cluster.plan()))
-                .anyMatch(step -> step.toString().contains("quay.io/coreos/etcd:v3.5.35"));
+                .anyMatch(step -> step.toString().contains("quay.io/coreos/etcd:v3.5.37"));
     }
 
     @Test

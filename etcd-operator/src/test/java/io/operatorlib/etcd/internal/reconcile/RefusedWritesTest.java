@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The condition Ready while the API server or a webhook refuses a write. */
 final class RefusedWritesTest {
-    private final ClusterFixture cluster = new ClusterFixture("{'size':3,'version':'3.6.16'}");
+    private final ClusterFixture cluster = new ClusterFixture("{'size':3,'version':'3.6.18'}");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

@@ -17,7 +17,7 @@ class SettingsSafetyTest {
     private static final String VOLUMES = "'storage':{'persistent':{'size':'1Gi'}}";
 
     private static ClusterFixture running(String fields) {
-        return new ClusterFixture("{'size':3,'version':'3.6.16'," + fields + "}")
+        return new ClusterFixture("{'size':3,'version':'3.6.18'," + fields + "}")
                 .formed()
                 .known();
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Single plans for a cluster of three in which volume claims were deleted, and their pods still exist. */
 final class TerminatingClaimsTest {
-    private static final String SPEC = "{'size':%d,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}}";
+    private static final String SPEC = "{'size':%d,'version':'3.6.18','storage':{'persistent':{'size':'1Gi'}}}";
 
     private final ClusterFixture cluster = new ClusterFixture(SPEC.formatted(3)).formed();
 

@@ -51,7 +51,7 @@ final class RestoreReconcilerTest {
 
     private static RestoredCluster cluster(String uid) {
         return new RestoredCluster(
-                "ns", "db", uid, "3.6.16", false, false, RestoredCluster.Failure.NONE, RestoredCluster.Failure.NONE);
+                "ns", "db", uid, "3.6.18", false, false, RestoredCluster.Failure.NONE, RestoredCluster.Failure.NONE);
     }
 
     private RestoreRequest request(@Nullable String outcome) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The restore of a running cluster of three members with volumes. The simulation plays it to the end. */
 final class RestoreStepsTest {
-    private static final String SPEC = "{'size':3,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}}";
+    private static final String SPEC = "{'size':3,'version':'3.6.18','storage':{'persistent':{'size':'1Gi'}}}";
 
     private final ClusterFixture cluster = new ClusterFixture(SPEC).formed().known();
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 final class RestoredClusterTest {
     private static final String FROM =
             "'restoreFrom':{'to':{'latest':true},'store':{'type':'S3','path':'backups/etcd','secret':'s3'}}";
-    private static final String SPEC = "{'size':3,'version':'3.6.16'," + FROM + "}";
+    private static final String SPEC = "{'size':3,'version':'3.6.18'," + FROM + "}";
     private static final Optional<String> IMAGE = Optional.of("operator:2");
 
     private final ClusterFixture cluster = new ClusterFixture(SPEC);
@@ -81,7 +81,7 @@ final class RestoredClusterTest {
                 .containsExactly(InitialData.FETCH, InitialData.RESTORE, InitialData.FINISH);
         assertThat(pod.getInitContainers().get(0).getArgs())
                 .containsSequence("--from", "s3://backups/etcd", "--cluster", "ns/db", "--max-version", "3.6");
-        assertThat(pod.getInitContainers().get(1).getImage()).endsWith("etcd:v3.6.16");
+        assertThat(pod.getInitContainers().get(1).getImage()).endsWith("etcd:v3.6.18");
     }
 
     @Test
@@ -101,7 +101,7 @@ final class RestoredClusterTest {
     @Test
     void theFirstMemberStaysIfAnEarlierReleaseHasRecordedTheRestore() {
         var formed =
-                new ClusterFixture("{'size':3,'version':'3.6.16','scheduling':{'antiAffinity':'Required'}}").formed();
+                new ClusterFixture("{'size':3,'version':'3.6.18','scheduling':{'antiAffinity':'Required'}}").formed();
         Objects.requireNonNull(formed.pods.get("db-a"))
                 .getMetadata()
                 .putAnnotationsItem(Annotations.HAS_SOURCE, "true");
@@ -207,13 +207,13 @@ final class RestoredClusterTest {
     @Test
     void changesOfTheSourceHaveNoEffectOnceMembersHaveRun() {
         started();
-        cluster.edited("{'size':3,'version':'3.6.16'}");
+        cluster.edited("{'size':3,'version':'3.6.18'}");
         assertThat(Planned.steps(plan())).noneMatch(step -> step.toString().contains(BootstrapRecord.WIPING));
     }
 
     @Test
     void whatCannotBeRestoredIsRefusedBeforeAnythingIsCreated() {
-        cluster.edited(SPEC.replace("3.6.16", "3.4.30"));
+        cluster.edited(SPEC.replace("3.6.18", "3.4.30"));
         assertThat(message("SpecAccepted")).contains("cannot restore snapshots: choose 3.5.10 or later");
         assertThat(Planned.steps(plan())).isEmpty();
         cluster.edited(SPEC.replace("'S3'", "'S3','proxy':'socks://a'"));

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The messages of a cluster and of its restore while retired claims leave no room for a new member's volume. */
 final class RetiredClaimsTest {
-    private static final String SPEC = "{'size':3,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}}";
+    private static final String SPEC = "{'size':3,'version':'3.6.18','storage':{'persistent':{'size':'1Gi'}}}";
 
     enum Lack {
         QUOTA,

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SeedRestoreTest {
     private static Optional<String> problem(String more) {
         String json = "{\"volume\":{\"claimName\":\"backups\"},\"optional\":true" + more + "}";
-        return SeedRestore.problem(Codec.SHARED.decode(RestoreSource.class, json), "3.6.16");
+        return SeedRestore.problem(Codec.SHARED.decode(RestoreSource.class, json), "3.6.18");
     }
 
     @Test
@@ -47,7 +47,7 @@ class SeedRestoreTest {
         assertThat(restore.problem().orElseThrow()).startsWith("spec.to");
         var cluster = Codec.SHARED.decode(
                 ClusterSpec.class,
-                Json.parse("{version: '3.6.16', restoreFrom: {volume: {claimName: a}, " + fields + "}}"));
+                Json.parse("{version: '3.6.18', restoreFrom: {volume: {claimName: a}, " + fields + "}}"));
         assertThat(new SnapshotData(Optional.empty(), Instant.EPOCH)
                         .problem(cluster)
                         .orElseThrow())
@@ -66,7 +66,7 @@ class SeedRestoreTest {
     @ValueSource(strings = {"", ", optional: false", ", snapshot: '', file: ''"})
     void aNewClusterMustNameAState(String fields) {
         var source = Codec.SHARED.decode(RestoreSource.class, Json.parse("{volume: {claimName: a}" + fields + "}"));
-        assertThat(SeedRestore.problem(source, "3.6.16").orElseThrow())
+        assertThat(SeedRestore.problem(source, "3.6.18").orElseThrow())
                 .contains("names no state", "spec.restoreFrom.to: {latest: true}");
     }
 

@@ -37,7 +37,7 @@ import testsupport.Samples;
 final class CertificateLifetimesTest {
     private static final int SEEDS = Samples.size("operatorlib.expiry.seeds", 2, 10);
     private static final int FIRST = Integer.getInteger("operatorlib.expiry.first", 1);
-    private static final String SPEC = "{'size':3,'version':'3.6.16','tls':{'clients':'Required'}}";
+    private static final String SPEC = "{'size':3,'version':'3.6.18','tls':{'clients':'Required'}}";
     private static final String CLIENT = "db-client";
     private static final Duration DAY = Duration.ofDays(1);
 

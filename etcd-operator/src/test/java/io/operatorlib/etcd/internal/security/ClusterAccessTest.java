@@ -23,7 +23,7 @@ import testsupport.LargeOnly;
 /** Who reaches a cluster, and by which names. */
 final class ClusterAccessTest {
     private static String tls(String fields) {
-        return "'version':'3.6.16','tls':{'clients':'Required'" + fields + "}";
+        return "'version':'3.6.18','tls':{'clients':'Required'" + fields + "}";
     }
 
     private static IssuedCluster fromAnEarlierRelease() {
@@ -65,7 +65,7 @@ final class ClusterAccessTest {
     }
 
     private static ClusterFixture withFixedJoinFlags(String storage) {
-        var cluster = new ClusterFixture("{'size':3,'version':'3.6.16','storage':{" + storage + "}}")
+        var cluster = new ClusterFixture("{'size':3,'version':'3.6.18','storage':{" + storage + "}}")
                 .formed()
                 .known();
         Objects.requireNonNull(cluster.pods.get("db-b"))
@@ -86,7 +86,7 @@ final class ClusterAccessTest {
 
     @Test
     void usersWithoutTlsAreWarnedOfThePeerPort() {
-        String plain = IssuedCluster.spec("'version':'3.6.16'");
+        String plain = IssuedCluster.spec("'version':'3.6.18'");
         var cluster = new ClusterFixture(plain).formed().known();
         assertThat(cluster.reason("PeersRestricted")).isEqualTo("none");
 
@@ -124,7 +124,7 @@ final class ClusterAccessTest {
     @Test
     void clientsKeepTheirNamesWhileTheMembersChangeToPlainText() {
         var issued = new IssuedCluster(tls(",'extraNames':['etcd.example.com']"));
-        issued.cluster.edited(IssuedCluster.spec("'version':'3.6.16'"));
+        issued.cluster.edited(IssuedCluster.spec("'version':'3.6.18'"));
         issued.reconcile();
 
         assertThat(issued.certificate("db-a", "tls").names()).contains("etcd.example.com");

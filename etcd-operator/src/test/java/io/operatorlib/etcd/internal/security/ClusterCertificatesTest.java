@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Clusters whose certificates the operator issues. */
 final class ClusterCertificatesTest {
-    private static final String TLS = "{'size':3,'version':'3.6.16','tls':{},'storage':{'persistent':{'size':'1Gi'}}}";
+    private static final String TLS = "{'size':3,'version':'3.6.18','tls':{},'storage':{'persistent':{'size':'1Gi'}}}";
 
     /** A cluster of three members that have their certificates. */
     private static ClusterFixture running() {
@@ -96,10 +96,10 @@ final class ClusterCertificatesTest {
 
     @Test
     void aPausedClusterGetsItsCertificatesRenewedAndNothingElse() {
-        var issued = new IssuedCluster("'version':'3.6.16','tls':{}");
+        var issued = new IssuedCluster("'version':'3.6.18','tls':{}");
         var before = issued.certificate("db-a", "tls");
         issued.cluster.edited(
-                IssuedCluster.spec("'version':'3.6.16','paused':true,'tls':{'extraNames':['a.example']}"));
+                IssuedCluster.spec("'version':'3.6.18','paused':true,'tls':{'extraNames':['a.example']}"));
         assertThat(issued.cluster.steps()).isEmpty();
 
         issued.cluster.now = issued.cluster.now.plus(Duration.ofDays(300));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Clusters whose spec names Secrets with certificates from elsewhere. */
 final class ClusterSecretsTest {
-    private static final String PLAIN = "{'size':3,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}}";
+    private static final String PLAIN = "{'size':3,'version':'3.6.18','storage':{'persistent':{'size':'1Gi'}}}";
     private static final String TLS = PLAIN.replace(
             "'size':3", "'size':3,'tls':{'clients':'Required','secrets':{'server':'members','client':'operator'}}");
 
@@ -244,7 +244,7 @@ final class ClusterSecretsTest {
                 .contains(words);
         assertThat(cluster.steps()).isEmpty();
         assertThat(cluster.reason("Ready")).isEqualTo("True AllServing");
-        assertThat(cluster.edited(TLS.replace("3.6.16", "3.7.3")).reason("SpecAccepted"))
+        assertThat(cluster.edited(TLS.replace("3.6.18", "3.7.5")).reason("SpecAccepted"))
                 .isEqualTo("False EditRefused");
     }
 

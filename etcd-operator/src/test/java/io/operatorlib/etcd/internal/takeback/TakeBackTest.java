@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a new EtcdCluster does about the objects that the one of {@link ClusterFixture} has left. */
 class TakeBackTest {
-    private static final String VOLUMES = "{'size':3,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}";
+    private static final String VOLUMES = "{'size':3,'version':'3.6.18','storage':{'persistent':{'size':'1Gi'}}";
     private static final String FROM_STORE = VOLUMES + ",'restoreFrom':{'store':{'type':'S3','path':'b/p'}";
     private static final List<String> ALL = List.of("db-latch", "db-a", "db-b", "db-c", "db-a", "db-b", "db-c");
 
@@ -291,9 +291,9 @@ class TakeBackTest {
                 .forEach(name -> claim(name)
                         .putAnnotationsItem(Annotations.UNPROVEN, "true")
                         .putAnnotationsItem(BootstrapRecord.CLUSTER_VERSION, "3.6"));
-        left.edited(VOLUMES.replace("3.6.16", "3.6.15") + "}");
+        left.edited(VOLUMES.replace("3.6.18", "3.6.15") + "}");
         assertThat(steps()).isEqualTo(ClusterFixture.SEEDS);
-        left.edited(VOLUMES.replace("3.6.16", "3.5.35") + "}");
+        left.edited(VOLUMES.replace("3.6.18", "3.5.37") + "}");
         assertThat(question()).contains("downgrade it from 3.6.");
     }
 
@@ -309,7 +309,7 @@ class TakeBackTest {
 
     @Test
     void copiesOfPodsWithoutVolumesNeedTheUsersWord() {
-        left = orphaned("{'size':3,'version':'3.6.16'}");
+        left = orphaned("{'size':3,'version':'3.6.18'}");
         assertThat(steps()).hasSize(4);
         left.pods.values().forEach(pod -> pod.getMetadata().uid("copy"));
         assertThat(question()).contains("empty copies");
@@ -339,7 +339,7 @@ class TakeBackTest {
 
     @Test
     void aClusterThatHasStartedAnewDoesNotDeleteItsOwnOrphans() {
-        left = orphaned("{'size':3,'version':'3.6.16'}");
+        left = orphaned("{'size':3,'version':'3.6.18'}");
         uid = "uid-1";
         annotations.put(Choices.START_ANEW, uid);
         assertThat(steps()).containsExactly("db-latch", "db-a", "db-b", "db-c");

@@ -134,7 +134,7 @@ class QuorumLossTest {
                             "member: " + members.get(2).flags.name());
             hasKeys(cluster, keys);
 
-            cluster.version("3.7.3");
+            cluster.version("3.7.5");
             cluster.eventually(
                     TestCluster.CONVERGED,
                     "three members run the new version",
@@ -145,7 +145,7 @@ class QuorumLossTest {
                                                     .get(0),
                                             "status",
                                             "version")
-                                    .equals("3.7.3"));
+                                    .equals("3.7.5"));
             assertThat(cluster.kubernetes().list(TestCluster.PODS)).hasSize(5);
         }
     }

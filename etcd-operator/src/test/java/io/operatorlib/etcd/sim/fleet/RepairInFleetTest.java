@@ -143,7 +143,7 @@ class RepairInFleetTest {
     private void create(String collection, String name) {
         cluster.create(collection, """
                 {"apiVersion": "etcd.database.coreos.com/v1", "kind": "EtcdCluster", "metadata": {"name": "%s"},
-                 "spec": {"size": 3, "version": "3.6.16", "legacyDefaults": true}}""".formatted(name));
+                 "spec": {"size": 3, "version": "3.6.18", "legacyDefaults": true}}""".formatted(name));
     }
 
     private List<String> listMembers() {

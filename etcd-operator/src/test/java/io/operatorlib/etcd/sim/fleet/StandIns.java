@@ -113,7 +113,7 @@ final class StandIns {
                 one.peerUrl(),
                 true,
                 false,
-                serves ? new Membership.Serving("3.6.16", List.of()) : new Membership.Silent("no answer"));
+                serves ? new Membership.Serving("3.6.18", List.of()) : new Membership.Silent("no answer"));
     }
 
     private static long id(Etcd.Endpoint member) {

@@ -35,7 +35,7 @@ class DeletedClaimsTest {
         List<Named<Consumer<TestCluster>>> steps = List.of(
                 Named.of("nothing", _ -> {}),
                 Named.of("an edit", cluster -> cluster.editSpec("options", "{\"maxTxnOps\":256}")),
-                Named.of("an upgrade", cluster -> cluster.version("3.7.3")),
+                Named.of("an upgrade", cluster -> cluster.version("3.7.5")),
                 Named.of("a hibernation", DeletedClaimsTest::hibernateAndResume));
         var cases = new ArrayList<Arguments>();
         List.of(1, 3).forEach(size -> steps.forEach(step -> cases.add(Arguments.of(size, step))));
@@ -114,7 +114,7 @@ class DeletedClaimsTest {
             List<Runnable> edits = List.of(
                     () -> {},
                     () -> cluster.editSpec("options", "{\"maxTxnOps\":256}"),
-                    () -> cluster.version("3.7.3"),
+                    () -> cluster.version("3.7.5"),
                     () -> cluster.resize(0));
 
             for (var edit : edits) {

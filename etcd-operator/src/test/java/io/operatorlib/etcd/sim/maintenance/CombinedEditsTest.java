@@ -46,7 +46,7 @@ class CombinedEditsTest {
         edit("repository", TYPO);
         reports("Ready", "ImagePull");
 
-        cluster.version("3.5.35");
+        cluster.version("3.5.37");
         edit("repository", "null");
 
         sim.eventually(SOON, "the downgrade has ended", cluster::isComplete);
@@ -59,11 +59,11 @@ class CombinedEditsTest {
         edit("repository", TYPO);
         reports("Ready", "ImagePull");
 
-        cluster.version("3.6.17");
+        cluster.version("3.6.19");
         edit("repository", "null");
 
         reports("Ready", "SnapshotPending");
-        assertThat(cluster.kubernetes().list(TestCluster.PODS).toString()).doesNotContain("3.6.17", "nonexistent");
+        assertThat(cluster.kubernetes().list(TestCluster.PODS).toString()).doesNotContain("3.6.19", "nonexistent");
     }
 
     @Test

@@ -46,7 +46,7 @@ final class RemovedBlocksTest {
 
     private static final List<JsonObject> CLUSTERS =
             parse("""
-            size: 1, version: '3.6.16', userSecret: root, resources: {limits: {memory: 1Gi}},
+            size: 1, version: '3.6.18', userSecret: root, resources: {limits: {memory: 1Gi}},
             storage: {persistent: {size: 1Gi, retention: Retain, %1$s}},
             scheduling: {nodeSelector: {}, antiAffinity: Required},
             options: {%2$s, flags: {log-level: warn}},
@@ -58,7 +58,7 @@ final class RemovedBlocksTest {
             maintenance: {defragmentation: {automatic: true, window: {start: '22:00', end: '04:00'}},
                           corruptionCheck: {enabled: true}, requests: {defragmentAt: '2001-01-01T00:00:00Z'}},
             restoreFrom: {%4$s, %5$s, %6$s, to: {latest: true}}""".formatted(METADATA, COMPACTION, TEMPLATE, STORE, POD, KEYS), """
-            size: 1, version: '3.6.16', storage: {emptyDir: {}}, options: {%s},
+            size: 1, version: '3.6.18', storage: {emptyDir: {}}, options: {%s},
             scheduling: {affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [
                 {weight: 1, preference: {matchExpressions: [{key: disk, operator: Exists}]}}]}}},
             legacy: {TLS: {static: {member: {serverSecret: ours, peerSecret: ours}, operatorSecret: ours}}},

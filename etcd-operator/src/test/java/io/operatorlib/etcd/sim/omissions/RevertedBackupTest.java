@@ -110,7 +110,7 @@ final class RevertedBackupTest {
         site.write(Edit.APPLY, BACKUP, plain(SCHEDULED));
 
         site.cluster.editSpec("upgradeBackup", "\"db\"");
-        site.cluster.version("3.6.17");
+        site.cluster.version("3.6.19");
 
         site.reports(Site.CLUSTER, "UpgradeSnapshot", "True");
         assertThat(site.condition(Site.CLUSTER, "UpgradeSnapshot")).contains(".db.age");

@@ -203,7 +203,7 @@ class RestoreMistakesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            image      | 'nonexistent/etcd:v3.6.16'                                             | nonexistent
+            image      | 'nonexistent/etcd:v3.6.18'                                             | nonexistent
             pod        | {template: {spec: {containers: [{name: helper, image: nonexistent}]}}} | nonexistent
             """)
     void theNewMemberFollowsTheRevertOfAWrongEdit(String field, String value, String cause) {

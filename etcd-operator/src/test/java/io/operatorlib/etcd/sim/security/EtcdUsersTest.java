@@ -132,7 +132,7 @@ class EtcdUsersTest {
             cluster.kubernetes().delete(SECRETS + "/shop");
             reports(cluster, "the Secret shop does not exist. Authentication stays on");
             cluster.faults().losePod(true);
-            cluster.version("3.7.3").converges(3);
+            cluster.version("3.7.5").converges(3);
 
             cluster.editSpec("authentication", "null");
             cluster.isStable();
@@ -184,7 +184,7 @@ class EtcdUsersTest {
             reports(cluster, "the reserved name root");
             assertThat(cluster.state().condition("Ready")).startsWith("False").contains("the reserved name root");
             cluster.editSpec("authentication", "null");
-            cluster.version("3.5.35").converges(1);
+            cluster.version("3.5.37").converges(1);
             cluster.editSpec(
                     "authentication", "{\"enabled\": true, \"users\": [{\"name\": \"a\"}, {\"name\": \"a\"}]}");
             reports(cluster, "has a twice");

@@ -63,7 +63,7 @@ class AnswersTest {
         var manifest = site.loseAllButVolumes();
         site.kubernetes.create(change(manifest, "{spec: {version: '3.6.15'}}"));
         site.answer("To start empty");
-        site.kubernetes.patch(Comeback.RESOURCE, "{\"spec\":{\"version\":\"3.6.16\"}}");
+        site.kubernetes.patch(Comeback.RESOURCE, "{\"spec\":{\"version\":\"3.6.18\"}}");
         return manifest;
     }
 

@@ -70,7 +70,7 @@ class ClaimLabelsTest {
         "labels, team, a b, value is invalid"
     })
     void aReservedOrInvalidEntryIsRefusedAndChangesNoClaim(String field, String key, String value, String why) {
-        String spec = "{'size':3,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'";
+        String spec = "{'size':3,'version':'3.6.18','storage':{'persistent':{'size':'1Gi'";
         var cluster = new ClusterFixture(spec + "}}}")
                 .formed()
                 .known()

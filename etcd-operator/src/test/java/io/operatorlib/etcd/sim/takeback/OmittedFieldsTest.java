@@ -182,8 +182,8 @@ class OmittedFieldsTest {
                 () -> site.kubernetes.list(TestCluster.PODS).toString().contains("ErrImagePull"));
         var manifest = site.loseAllButVolumes();
 
-        site.cluster.version("3.6.16");
-        manifest.getAsJsonObject("spec").addProperty("version", "3.6.16");
+        site.cluster.version("3.6.18");
+        manifest.getAsJsonObject("spec").addProperty("version", "3.6.18");
         site.kubernetes.create(manifest);
         site.isBack();
     }

@@ -32,7 +32,7 @@ record RealClusterScenario(RealCluster cluster, Path operator, String version, T
     private static final int WRITES = 200;
 
     /** The etcd version to which a cluster is upgraded. */
-    static final String NEWER = "3.7.3";
+    static final String NEWER = "3.7.5";
 
     void theDemoRuns() throws Exception {
         OnCluster.run(cluster.kubeconfig(), cluster.kubectl(), operator, List.of(), teller);

@@ -103,7 +103,7 @@ final class MigrationPlan {
         keepServiceNames();
         if (CANNOT_RESTORE.matcher(spec.text("version")).matches()) {
             throw new Failure("a restore needs etcd 3.5.10 or later, not " + spec.text("version")
-                    + ". Choose a version, as in: --spec '{version: 3.5.35}'");
+                    + ". Choose a version, as in: --spec '{version: 3.5.37}'");
         }
     }
 

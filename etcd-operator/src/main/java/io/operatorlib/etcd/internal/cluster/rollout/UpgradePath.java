@@ -17,7 +17,7 @@ import java.util.TreeMap;
 public final class UpgradePath {
     /** For each minor version a release without known data problems, from which the next minor version can be reached. */
     private static final Map<Integer, EtcdRelease> RELEASES =
-            Map.of(5, new EtcdRelease(5, 35), 6, new EtcdRelease(6, 16), 7, new EtcdRelease(7, 3));
+            Map.of(5, new EtcdRelease(5, 37), 6, new EtcdRelease(6, 18), 7, new EtcdRelease(7, 5));
 
     /** The newest minor version whose options and upgrade rules this operator knows. */
     static final int NEWEST_MINOR = 7;

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** A release of etcd 3, for example 3.6.16. */
+/** A release of etcd 3, for example 3.6.18. */
 public record EtcdRelease(int minor, int patch) implements Comparable<EtcdRelease> {
     /** As users write it and as members report it; what follows the three numbers, as in {@code 3.6.0-rc.1}, is ignored. */
     private static final Pattern TEXT = Pattern.compile("v?3\\.([0-9]{1,4})\\.([0-9]{1,6})([-+].*)?");

@@ -26,10 +26,10 @@ final class MembershipActionHandlerTest {
     private static final long C = 3;
     private static final long D = 4;
     private static final ActionContext ALLOWED = () -> Duration.ofMinutes(1);
-    private static final Membership.Health SERVING = new Membership.Serving("3.6.16", List.of());
+    private static final Membership.Health SERVING = new Membership.Serving("3.6.18", List.of());
     private static final Membership.Health SILENT = new Membership.Silent("no answer in time");
 
-    private final ClusterFixture cluster = new ClusterFixture("{'size':3,'version':'3.6.16'}").formed();
+    private final ClusterFixture cluster = new ClusterFixture("{'size':3,'version':'3.6.18'}").formed();
     private final ScriptedEtcd etcd = new ScriptedEtcd();
 
     MembershipActionHandlerTest() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** The rendered pods of members. Numbers such as I14 are those of docs/contributing/etcd-invariants.md. */
 final class MemberPodTest {
-    private final ClusterFixture cluster = new ClusterFixture("{'size':3,'version':'3.6.16'}");
+    private final ClusterFixture cluster = new ClusterFixture("{'size':3,'version':'3.6.18'}");
 
     @Test
     void onlySeedMembersStartANewCluster() {
@@ -70,7 +70,7 @@ final class MemberPodTest {
 
     @Test
     void aMemberMayLoadItsDataForHours() {
-        for (String version : List.of("3.4.23", "3.6.16")) {
+        for (String version : List.of("3.4.23", "3.6.18")) {
             var cluster = new ClusterFixture("{'size':3,'version':'" + version + "'}");
             var startup = container(cluster.pod().seed("db-a")).getStartupProbe();
             assertThat(startup.getPeriodSeconds() * startup.getFailureThreshold())
@@ -88,11 +88,11 @@ final class MemberPodTest {
 
     @Test
     void membersAvoidEachOthersNodesAndZones() {
-        assertThat(avoided("{'size':3,'version':'3.6.16'}"))
+        assertThat(avoided("{'size':3,'version':'3.6.18'}"))
                 .containsExactly("topology.kubernetes.io/zone", "kubernetes.io/hostname");
-        assertThat(avoided("{'size':3,'version':'3.6.16','scheduling':{'antiAffinity':'Required'}}"))
+        assertThat(avoided("{'size':3,'version':'3.6.18','scheduling':{'antiAffinity':'Required'}}"))
                 .containsExactly("topology.kubernetes.io/zone");
-        assertThat(apart("{'size':3,'version':'3.6.16','scheduling':{'antiAffinity':'Required'}}")
+        assertThat(apart("{'size':3,'version':'3.6.18','scheduling':{'antiAffinity':'Required'}}")
                         .getRequiredDuringSchedulingIgnoredDuringExecution())
                 .extracting(V1PodAffinityTerm::getTopologyKey)
                 .containsExactly("kubernetes.io/hostname");
@@ -115,7 +115,7 @@ final class MemberPodTest {
 
     @Test
     void podsHaveTheLabelsAnnotationsAndPullSecretsOfTheSpecBesideTheOperatorsOwn() {
-        var pod = new ClusterFixture("{'size':3,'version':'3.6.16','pod':{'labels':{'team':'a','app':'b'},"
+        var pod = new ClusterFixture("{'size':3,'version':'3.6.18','pod':{'labels':{'team':'a','app':'b'},"
                         + "'annotations':{'sidecar':'no'},'imagePullSecrets':[{'name':'registry'}]}}")
                 .pod()
                 .seed("db-a");
@@ -132,13 +132,13 @@ final class MemberPodTest {
                 .containsEntry("app.kubernetes.io/name", "etcd")
                 .containsEntry("app.kubernetes.io/instance", "db")
                 .containsEntry("app.kubernetes.io/component", "member");
-        var own = new ClusterFixture("{'size':3,'version':'3.6.16','pod':{'labels':{'app.kubernetes.io/name':'a'}}}");
+        var own = new ClusterFixture("{'size':3,'version':'3.6.18','pod':{'labels':{'app.kubernetes.io/name':'a'}}}");
         assertThat(own.pod().seed("db-a").getMetadata().getLabels()).containsEntry("app.kubernetes.io/name", "a");
     }
 
     @Test
     void labelsAndAnnotationsOfACoreOsManifestAreTaken() {
-        var pod = new ClusterFixture("{'size':3,'version':'3.6.16','legacy':{'pod':{'labels':{'team':'a'},"
+        var pod = new ClusterFixture("{'size':3,'version':'3.6.18','legacy':{'pod':{'labels':{'team':'a'},"
                         + "'annotations':{'sidecar':'no'}}}}")
                 .pod()
                 .seed("db-a");
@@ -149,7 +149,7 @@ final class MemberPodTest {
     @Test
     void sizesInOptionsAreQuantities() {
         for (String size : List.of("'4Gi'", "4294967296", "'4294967296'")) {
-            var options = "{'size':3,'version':'3.6.16','options':{'quotaBackendBytes':" + size + "}}";
+            var options = "{'size':3,'version':'3.6.18','options':{'quotaBackendBytes':" + size + "}}";
             assertThat(arguments(new ClusterFixture(options).pod().seed("db-a")))
                     .contains("--quota-backend-bytes=4294967296");
         }

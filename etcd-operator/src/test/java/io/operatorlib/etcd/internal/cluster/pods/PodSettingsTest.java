@@ -36,7 +36,7 @@ final class PodSettingsTest {
     private static final String OWN_TLS = "tls: {clients: Required, secrets: {server: s, peer: p, client: c}}";
 
     private static ClusterSpec spec(String fields) {
-        return Codec.SHARED.decode(ClusterSpec.class, Json.parse("{size: 3, version: '3.6.16', " + fields + "}"));
+        return Codec.SHARED.decode(ClusterSpec.class, Json.parse("{size: 3, version: '3.6.18', " + fields + "}"));
     }
 
     private static MemberTemplate template(String fields) {
@@ -49,7 +49,7 @@ final class PodSettingsTest {
         var data = new SnapshotData(Optional.of("operator"), Instant.EPOCH);
         assertThat(SpecCheck.settingsProblem(spec).or(() -> data.problem(spec))).isEmpty();
         assertThat(data.matches(data.source(spec), spec)).isTrue();
-        var seen = new ClusterFixture("{'size':3,'version':'3.6.16'}").seen();
+        var seen = new ClusterFixture("{'size':3,'version':'3.6.18'}").seen();
         var stored = MemberTemplate.parse(template(fields).json());
         return new MemberPod(seen, BootstrapRecord.of(seen, List.of("db-a"), "t", stored, data.source(spec)), data)
                 .seed("db-a");
@@ -175,12 +175,12 @@ final class PodSettingsTest {
     @Test
     void aRunningClusterKeepsItsPodsWhileTheTemplateIsInvalid() {
         var cluster =
-                new ClusterFixture("{'size':3,'version':'3.6.16'}").formed().known();
+                new ClusterFixture("{'size':3,'version':'3.6.18'}").formed().known();
         var before = cluster.steps();
-        cluster.edited("{'size':3,'version':'3.6.16','pod':{'template':{'spec':{'volume':[]}}}}");
+        cluster.edited("{'size':3,'version':'3.6.18','pod':{'template':{'spec':{'volume':[]}}}}");
         assertThat(cluster.steps()).isEqualTo(before);
 
-        cluster.edited("{'size':3,'version':'3.6.16','pod':{'template':{'spec':{'volume':[{'name':'a'}]}}}}");
+        cluster.edited("{'size':3,'version':'3.6.18','pod':{'template':{'spec':{'volume':[{'name':'a'}]}}}}");
         assertThat(cluster.reason("SpecAccepted")).isEqualTo("False EditRefused");
         assertThat(cluster.message("SpecAccepted")).contains("did you mean volumes?");
         assertThat(cluster.steps()).isEqualTo(before);
@@ -255,9 +255,9 @@ final class PodSettingsTest {
             pod: {}                       | pod: {template: {spec: {serviceAccountName: a}}}        | POD
             pod: {}                       | options: {flags: {log-level: warn}}                     | POD
             options: {flags: {memory-mlock: 'true'}} | options: {flags: {experimental-memory-mlock: 'true'}} | NONE
-            options: {flags: {log-level: warn}}      | version: '3.7.3', options: {flags: {log-level: warn}} | IMAGE
+            options: {flags: {log-level: warn}}      | version: '3.7.5', options: {flags: {log-level: warn}} | IMAGE
             version: '3.5.30', options: {flags: {memory-mlock: 'true'}} | options: {flags: {memory-mlock: 'true'}} | POD
-            OWN_TLS                       | version: '3.7.3', OWN_TLS                               | POD
+            OWN_TLS                       | version: '3.7.5', OWN_TLS                               | POD
             OWN_TLS                       | version: '3.5.30', OWN_TLS                              | POD
             """)
     void anEditReplacesThePodIfThePodWouldDiffer(String before, String after, MemberChange change) {
@@ -271,7 +271,7 @@ final class PodSettingsTest {
     @Test
     void theTemplateOfAnEarlierReleaseMakesTheSameMembers() {
         var stored = MemberTemplate.parse(
-                "{'version':'3.6.16','scheduling':{'priorityClassName':''},'pod':{'labels':{'a':'b'}}}");
+                "{'version':'3.6.18','scheduling':{'priorityClassName':''},'pod':{'labels':{'a':'b'}}}");
 
         assertThat(stored.differences(
                         template("scheduling: {affinity: {}, priorityClassName: ''}, pod: {labels: {a: b}}")))

@@ -25,10 +25,10 @@ import testsupport.LargeOnly;
 
 /** Checks the decision about a rollout in every situation with up to four members. */
 final class RolloutTest {
-    private static final MemberTemplate OLD = template("3.5.35", null);
-    private static final MemberTemplate NEW = template("3.6.16", null);
+    private static final MemberTemplate OLD = template("3.5.37", null);
+    private static final MemberTemplate NEW = template("3.6.18", null);
     private static final MemberTemplate OTHER_OPTIONS =
-            template("3.6.16", new EtcdOptions(null, null, 256, null, null, null, null, null));
+            template("3.6.18", new EtcdOptions(null, null, 256, null, null, null, null, null));
 
     private static final RolloutTarget TARGET =
             new RolloutTarget(NEW, RolloutTarget.State.ACTIVE, "", List.of(), OptionalInt.empty(), Optional.empty());
@@ -46,7 +46,7 @@ final class RolloutTest {
     private static List<Unit> kinds() {
         var kinds = new ArrayList<Unit>();
         for (MemberTemplate template : List.of(OLD, NEW, OTHER_OPTIONS)) {
-            for (String runs : List.of("3.5.35", "3.6.16")) {
+            for (String runs : List.of("3.5.37", "3.6.18")) {
                 kinds.add(unit(MemberState.VOTER_SERVING, template, EtcdRelease.parse(runs), true, false));
             }
             kinds.add(unit(MemberState.VOTER_SERVING, template, template.release(), false, false));
@@ -292,12 +292,12 @@ final class RolloutTest {
     @Test
     void aLearnerWithAnotherReleaseThanDeclaredGetsNoVote() {
         var learner = new Member("new", 9, MemberState.LEARNER_SERVING, false);
-        var unit = new Unit(learner, NEW, EtcdRelease.parse("3.7.3"), true, false, true, false, false);
+        var unit = new Unit(learner, NEW, EtcdRelease.parse("3.7.5"), true, false, true, false, false);
         var others = named(List.of(unit(MemberState.VOTER_SERVING, OLD, OLD.release(), true, false)), 0);
         var units = new ArrayList<>(others);
         units.add(unit);
         assertThat(new Rollout(units, TARGET, Optional.of(5)).unfit(learner))
                 .hasValueSatisfying(
-                        wait -> assertThat(wait.report().message()).contains("3.7.3", "should contain 3.6.16"));
+                        wait -> assertThat(wait.report().message()).contains("3.7.5", "should contain 3.6.18"));
     }
 }

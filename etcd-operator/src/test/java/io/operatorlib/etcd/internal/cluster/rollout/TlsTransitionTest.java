@@ -23,7 +23,7 @@ final class TlsTransitionTest {
     private static final MemberTls NAMED =
             new MemberTls(Clients.REQUIRED, Clients.REQUIRED, new TlsSpec.Secrets("s", null, "c", null), "b", null);
     private static final MemberTemplate PLAIN =
-            new MemberTemplate("3.6.16", null, null, null, null, null, null, null, null, null, null);
+            new MemberTemplate("3.6.18", null, null, null, null, null, null, null, null, null, null);
 
     /** A member: the encryption of its pod, and the peer URL in the member list. */
     private record Peer(@Nullable MemberTls tls, boolean encrypted) {

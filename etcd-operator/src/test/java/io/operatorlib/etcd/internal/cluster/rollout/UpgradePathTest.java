@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The releases through which a cluster reaches the declared one. */
 final class UpgradePathTest {
     private static final List<EtcdRelease> RELEASES =
-            releases("3.4.23 3.4.40 3.5.16 3.5.35 3.6.4 3.6.16 3.7.0 3.7.3 3.8.0");
+            releases("3.4.23 3.4.40 3.5.16 3.5.37 3.6.4 3.6.18 3.7.0 3.7.5 3.8.0");
 
     private static EtcdRelease release(String text) {
         return EtcdRelease.parse(text).orElseThrow();
@@ -29,18 +29,18 @@ final class UpgradePathTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            4 | 3.4.23               | 3.7.3  |        | 3.5.35 3.6.16 3.7.3
+            4 | 3.4.23               | 3.7.5  |        | 3.5.37 3.6.18 3.7.5
             4 | 3.4.23               | 3.5.30 |        | 3.5.30
-            5 | 3.5.16               | 3.6.16 |        | 3.5.35 3.6.16
-            5 | 3.5.32               | 3.6.16 |        | 3.6.16
-            5 | 3.5.16 3.6.16        | 3.6.16 |        | 3.6.16
-            5 | 3.5.35 3.6.16        | 3.5.35 |        | 3.5.35
-            5 | 3.4.23 3.5.35        | 3.6.16 |        | 3.5.35 3.6.16
-            6 | 3.6.4                | 3.7.3  |        | 3.6.16 3.7.3
-            6 | 3.6.16               | 3.6.4  |        | 3.6.4
-            4 | 3.4.23               | 3.6.16 | 3.5.33 | 3.5.33 3.6.16
-            7 | 3.7.3                | 3.8.0  | 3.8.0  | 3.8.0
-            7 | 3.7.3 3.8.0          | 3.6.16 |        | 3.7.3
+            5 | 3.5.16               | 3.6.18 |        | 3.5.37 3.6.18
+            5 | 3.5.32               | 3.6.18 |        | 3.6.18
+            5 | 3.5.16 3.6.18        | 3.6.18 |        | 3.6.18
+            5 | 3.5.37 3.6.18        | 3.5.37 |        | 3.5.37
+            5 | 3.4.23 3.5.37        | 3.6.18 |        | 3.5.37 3.6.18
+            6 | 3.6.4                | 3.7.5  |        | 3.6.18 3.7.5
+            6 | 3.6.18               | 3.6.4  |        | 3.6.4
+            4 | 3.4.23               | 3.6.18 | 3.5.33 | 3.5.33 3.6.18
+            7 | 3.7.5                | 3.8.0  | 3.8.0  | 3.8.0
+            7 | 3.7.5 3.8.0          | 3.6.18 |        | 3.7.5
             """)
     void oneMinorVersionFollowsTheOther(int cluster, String running, String declared, String through, String path) {
         var next = UpgradePath.next(
@@ -49,7 +49,7 @@ final class UpgradePathTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"4, 3.4.23, 3.3.25", "5, 3.5.35, 3.4.23", "7, 3.7.3, 3.5.35", "7, 3.7.3, 3.8.0"})
+    @CsvSource({"4, 3.4.23, 3.3.25", "5, 3.5.37, 3.4.23", "7, 3.7.5, 3.5.37", "7, 3.7.5, 3.8.0"})
     void whatEtcdCannotDoIsRefusedWithAnAlternative(int cluster, String running, String declared) {
         var next = UpgradePath.next(cluster, releases(running), release(declared), List.of());
         assertThat(next).isInstanceOf(UpgradePath.Refused.class);
@@ -58,14 +58,14 @@ final class UpgradePathTest {
 
     @Test
     void oneMinorVersionBackIsPreparedByEtcd() {
-        assertThat(UpgradePath.next(7, releases("3.7.3"), release("3.6.16"), List.of()))
+        assertThat(UpgradePath.next(7, releases("3.7.5"), release("3.6.18"), List.of()))
                 .isEqualTo(new UpgradePath.PrepareDowngrade(6));
     }
 
     @Test
     void aMemberThatWasSetBackTooLateRejoinsBeforeTheDowngrade() {
-        assertThat(UpgradePath.next(7, List.of(release("3.6.16"), release("3.7.3")), release("3.6.16"), List.of()))
-                .isEqualTo(new UpgradePath.Through(List.of(release("3.7.3"))));
+        assertThat(UpgradePath.next(7, List.of(release("3.6.18"), release("3.7.5")), release("3.6.18"), List.of()))
+                .isEqualTo(new UpgradePath.Through(List.of(release("3.7.5"))));
     }
 
     /** In every situation, the next release can join the cluster, and the last one is the declared one. */

@@ -26,7 +26,7 @@ final class ClientServiceOnRealServerIT {
     private static final ResourceKey KEY = new ResourceKey("default", "db-client");
 
     private static V1Service applied(KubeClient client, String settings) {
-        var cluster = new ClusterFixture("{'size':3,'version':'3.6.16','clientService':" + settings + "}");
+        var cluster = new ClusterFixture("{'size':3,'version':'3.6.18','clientService':" + settings + "}");
         var service = cluster.formed().known().plan().applied(V1Service.class).stream()
                 .filter(each -> KEY.name().equals(each.getMetadata().getName()))
                 .findFirst()

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** The Services and the PodDisruptionBudget of a cluster. */
 final class ClusterResourcesTest {
-    private final ClusterFixture cluster = new ClusterFixture("{'size':3,'version':'3.6.16'}");
+    private final ClusterFixture cluster = new ClusterFixture("{'size':3,'version':'3.6.18'}");
 
     @Test
     void i24PeersFindEachOtherBeforeTheyAreReady() {

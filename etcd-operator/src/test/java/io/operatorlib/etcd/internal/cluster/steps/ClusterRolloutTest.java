@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /** The steps that an edit of a running cluster causes. The simulation checks whole rollouts. */
 final class ClusterRolloutTest {
-    private static final String OLD = "{'size':3,'version':'3.6.16','storage':{'persistent':{'size':'1Gi'}}}";
-    private static final String NEW = "{'size':3,'version':'3.7.3','storage':{'persistent':{'size':'1Gi'}}}";
+    private static final String OLD = "{'size':3,'version':'3.6.18','storage':{'persistent':{'size':'1Gi'}}}";
+    private static final String NEW = "{'size':3,'version':'3.7.5','storage':{'persistent':{'size':'1Gi'}}}";
 
     private static ClusterFixture running() {
         return new ClusterFixture(OLD).formed().known();
@@ -48,7 +48,7 @@ final class ClusterRolloutTest {
         assertThat(Objects.requireNonNull(
                                 Objects.requireNonNull(cluster.plan().status()).rollout())
                         .path())
-                .containsExactly("3.7.3");
+                .containsExactly("3.7.5");
     }
 
     @Test
@@ -58,7 +58,7 @@ final class ClusterRolloutTest {
         assertThat(Objects.requireNonNull(
                                 Objects.requireNonNull(cluster.plan().status()).rollout())
                         .progress())
-                .isEqualTo("3.7.3: 0/3");
+                .isEqualTo("3.7.5: 0/3");
     }
 
     @Test
@@ -138,7 +138,7 @@ final class ClusterRolloutTest {
 
     @Test
     void oneMinorVersionBackBeginsWithEtcdsOwnPreparation() {
-        var cluster = running().edited(OLD.replace("3.6.16", "3.5.35"));
+        var cluster = running().edited(OLD.replace("3.6.18", "3.5.37"));
         assertThat(cluster.steps()).containsExactly("EnableDowngrade[3.5]");
         cluster.version = ExternalState.known(new ClusterVersion(6, true));
         assertThat(cluster.steps()).isEmpty();
@@ -159,6 +159,6 @@ final class ClusterRolloutTest {
                 .addContainerStatusesItem(new V1ContainerStatus().name("etcd").state(waiting));
 
         var status = Objects.requireNonNull(cluster.plan().status());
-        assertThat(Objects.requireNonNull(status.rollout()).progress()).isEqualTo("3.7.3: 1/3");
+        assertThat(Objects.requireNonNull(status.rollout()).progress()).isEqualTo("3.7.5: 1/3");
     }
 }

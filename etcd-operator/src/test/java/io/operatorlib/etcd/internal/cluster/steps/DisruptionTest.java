@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which pods may be deleted, with a proposal and without one. */
 final class DisruptionTest {
     private final ClusterFixture cluster =
-            new ClusterFixture("{'size':3,'version':'3.6.16'}").formed().known();
+            new ClusterFixture("{'size':3,'version':'3.6.18'}").formed().known();
     private final V1Pod pod = Objects.requireNonNull(cluster.pods.get("db-a"));
 
     private List<Planned> deleteIdle(V1Pod any) {

@@ -31,7 +31,7 @@ final class StorageEditsTest {
     private static final String TWO = "{'persistent':{'size':'2Gi'}}";
 
     private static String spec(String storage) {
-        return "{'size':3,'version':'3.6.16','storage':" + storage + "}";
+        return "{'size':3,'version':'3.6.18','storage':" + storage + "}";
     }
 
     /** Its claims are bound, and have got the class {@code standard} if they named none. */
@@ -139,7 +139,7 @@ final class StorageEditsTest {
 
     @Test
     void noVolumeGrowsWithAnEditThatIsRefusedOrWhileTheClusterIsPaused() {
-        assertThat(running(ONE).edited(spec(TWO).replace("3.6.16", "3.9.0")).steps())
+        assertThat(running(ONE).edited(spec(TWO).replace("3.6.18", "3.9.0")).steps())
                 .isEmpty();
         assertThat(running(ONE).edited(spec(TWO + ",'paused':true")).steps()).isEmpty();
     }

@@ -36,7 +36,7 @@ final class SnapshotChoiceTest {
                         4096,
                         "",
                         revision,
-                        "3.6.16",
+                        "3.6.18",
                         words.length == 4,
                         "",
                         null,

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public record Case(Phase phase, int size, boolean volumes, WrongEdit edit, boolean reverts) {
     /** The release of etcd with which each cluster starts. */
-    public static final String VERSION = "3.6.16";
+    public static final String VERSION = "3.6.18";
 
     /** The system property that selects cases by their names, and the beginning of the other properties. */
     public static final String PROPERTY = "operatorlib.mistakes";

@@ -49,7 +49,7 @@ public final class WrongEdits {
     private static List<WrongEdit> ofEtcd() {
         return List.of(
                 ofCluster("size-one", Fate.APPLIED, "size: %s", "1", "3"),
-                ofMembers("version-unsafe", Fate.EDIT_REFUSED, "version: '%s'", "3.5.4", "3.6.17"),
+                ofMembers("version-unsafe", Fate.EDIT_REFUSED, "version: '%s'", "3.5.4", "3.6.19"),
                 ofMembers(
                         "repository-typo",
                         Fate.NEVER_STARTED,
@@ -237,7 +237,7 @@ public final class WrongEdits {
                                 "3",
                                 "0")
                         .namedBy("maxUnavailable"),
-                ofCluster("backup-missing", Fate.REPORTED, "version: '3.6.17', upgradeBackup: '%s'", "nigthly", ""),
+                ofCluster("backup-missing", Fate.REPORTED, "version: '3.6.19', upgradeBackup: '%s'", "nigthly", ""),
                 ofCluster(
                         "time-zone",
                         Fate.EDIT_REFUSED,

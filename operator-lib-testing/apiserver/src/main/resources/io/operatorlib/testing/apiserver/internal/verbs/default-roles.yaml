@@ -1,4 +1,4 @@
-# The default roles that operators bind, with the permissions of Kubernetes 1.37. RealControlPlaneIT compares them with a real server.
+# The default roles that operators bind, with the permissions of Kubernetes 1.38. RealControlPlaneIT compares them with a real server.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -32,7 +32,7 @@ import testsupport.Slow;
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class DefaultRequestsOnRealServerIT {
-    private static final String SHORTEST = "{'size':1,'version':'3.6.16'}";
+    private static final String SHORTEST = "{'size':1,'version':'3.6.18'}";
 
     private KubeApiServerProcess server;
     private KubeClient client;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DefaultRequestsTest {
-    private static final String SHORTEST = "{'size':3,'version':'3.6.16'}";
+    private static final String SHORTEST = "{'size':3,'version':'3.6.18'}";
 
     /** The requests of a container, such as {@code {cpu=100m}}. */
     static String describeRequests(V1Container container) {

@@ -33,7 +33,7 @@ public record OperatorJar(Path path) {
                         + " target/quarkus-app/quarkus-run.jar or Spring Boot's repackaged jar, or use ofCommand.");
             }
             findNewerClass()
-                    .ifPresent(file -> Progress.print("Warning: " + path + " is older than " + file
+                    .ifPresent(file -> Progress.printUnconcealed("Warning: " + path + " is older than " + file
                             + ", so it may lack your last change." + BUILD_FIRST));
         } catch (IOException e) {
             throw new CannotTestException("cannot read " + path + " as a jar: " + e.getMessage(), e);

@@ -26,6 +26,11 @@ final class Progress implements Consumer<String> {
     }
 
     void print(String text) {
-        System.out.println("crash-test: " + Verdicts.forJava(secrets.conceal(text)));
+        printUnconcealed(secrets.conceal(text));
+    }
+
+    /** Prints a text that cannot have a secret. */
+    static void printUnconcealed(String text) {
+        System.out.println("crash-test: " + Verdicts.forJava(text));
     }
 }

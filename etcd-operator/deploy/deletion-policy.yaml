@@ -3,6 +3,7 @@
 # Argo CD repeats a refused deletion, so the first two policies outlast the operator's Application.
 #
 # Lets the API server refuse the deletion of an EtcdCluster with spec.deletionProtection, also while no operator runs.
+# If the spec omits the field, the finalizer shows the protection, or the condition after kubectl replace has removed the finalizer.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -23,10 +24,14 @@ spec:
   validations:
     # A namespace that is being deleted loses its pods and claims anyway, so a refusal would only make it hang.
     - expression: >-
-        !has(oldObject.spec) || !has(oldObject.spec.deletionProtection) || !oldObject.spec.deletionProtection
+        !oldObject.?spec.?deletionProtection.orValue(
+        'etcd.database.coreos.com/deletion-protection' in oldObject.metadata.?finalizers.orValue([])
+        || oldObject.?status.?conditions.orValue([]).exists(c, c.type == 'DeletionProtected'))
         || has(namespaceObject.metadata.deletionTimestamp)
       messageExpression: >-
-        "spec.deletionProtection is true. To delete the cluster, first run: kubectl -n " + request.namespace
+        (oldObject.?spec.?deletionProtection.hasValue() ? "spec.deletionProtection is true"
+        : "spec.deletionProtection was removed, but only false ends the protection")
+        + ". To delete the cluster, first run: kubectl -n " + request.namespace
         + " patch etcdcluster " + oldObject.metadata.name
         + " --type=merge -p '{\"spec\":{\"deletionProtection\":false}}'"
       reason: Forbidden
@@ -63,7 +68,9 @@ spec:
     - name: unprotected-with-volumes
       expression: >-
         (oldObject.?spec.?storage.?persistent.hasValue() || oldObject.metadata.?annotations[?'etcd.database.coreos.com/cluster-id'].hasValue())
-        && !oldObject.?spec.?deletionProtection.orValue(false)
+        && !oldObject.?spec.?deletionProtection.orValue(
+        'etcd.database.coreos.com/deletion-protection' in oldObject.metadata.?finalizers.orValue([])
+        || oldObject.?status.?conditions.orValue([]).exists(c, c.type == 'DeletionProtected'))
     - name: first-cascading-deletion
       expression: >-
         !has(oldObject.metadata.deletionTimestamp) && request.?options.?propagationPolicy.orValue('') != 'Orphan'
@@ -112,7 +119,10 @@ spec:
         scope: "*"
   matchConditions:
     - name: unprotected-with-volumes
-      expression: oldObject.?spec.?storage.?persistent.hasValue() && !oldObject.spec.?deletionProtection.orValue(false)
+      expression: >-
+        oldObject.?spec.?storage.?persistent.hasValue() && !oldObject.?spec.?deletionProtection.orValue(
+        'etcd.database.coreos.com/deletion-protection' in oldObject.metadata.?finalizers.orValue([])
+        || oldObject.?status.?conditions.orValue([]).exists(c, c.type == 'DeletionProtected'))
     - name: first-cascading-deletion
       expression: >-
         !has(oldObject.metadata.deletionTimestamp) && request.?options.?propagationPolicy.orValue('') != 'Orphan'

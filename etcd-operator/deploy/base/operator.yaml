@@ -431,8 +431,8 @@ spec:
       - etcdclusters
       scope: "*"
   validations:
-  - expression: "!has(oldObject.spec) || !has(oldObject.spec.deletionProtection) || !oldObject.spec.deletionProtection || has(namespaceObject.metadata.deletionTimestamp)"
-    messageExpression: "\"spec.deletionProtection is true. To delete the cluster, first run: kubectl -n \" + request.namespace + \" patch etcdcluster \" + oldObject.metadata.name + \" --type=merge -p '{\\\"spec\\\":{\\\"deletionProtection\\\":false}}'\""
+  - expression: "!oldObject.?spec.?deletionProtection.orValue( 'etcd.database.coreos.com/deletion-protection' in oldObject.metadata.?finalizers.orValue([]) || oldObject.?status.?conditions.orValue([]).exists(c, c.type == 'DeletionProtected')) || has(namespaceObject.metadata.deletionTimestamp)"
+    messageExpression: "(oldObject.?spec.?deletionProtection.hasValue() ? \"spec.deletionProtection is true\" : \"spec.deletionProtection was removed, but only false ends the protection\") + \". To delete the cluster, first run: kubectl -n \" + request.namespace + \" patch etcdcluster \" + oldObject.metadata.name + \" --type=merge -p '{\\\"spec\\\":{\\\"deletionProtection\\\":false}}'\""
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -470,7 +470,7 @@ spec:
       scope: "*"
   matchConditions:
   - name: unprotected-with-volumes
-    expression: "(oldObject.?spec.?storage.?persistent.hasValue() || oldObject.metadata.?annotations[?'etcd.database.coreos.com/cluster-id'].hasValue()) && !oldObject.?spec.?deletionProtection.orValue(false)"
+    expression: "(oldObject.?spec.?storage.?persistent.hasValue() || oldObject.metadata.?annotations[?'etcd.database.coreos.com/cluster-id'].hasValue()) && !oldObject.?spec.?deletionProtection.orValue( 'etcd.database.coreos.com/deletion-protection' in oldObject.metadata.?finalizers.orValue([]) || oldObject.?status.?conditions.orValue([]).exists(c, c.type == 'DeletionProtected'))"
   - name: first-cascading-deletion
     expression: "!has(oldObject.metadata.deletionTimestamp) && request.?options.?propagationPolicy.orValue('') != 'Orphan'"
   variables:
@@ -516,7 +516,7 @@ spec:
       scope: "*"
   matchConditions:
   - name: unprotected-with-volumes
-    expression: "oldObject.?spec.?storage.?persistent.hasValue() && !oldObject.spec.?deletionProtection.orValue(false)"
+    expression: "oldObject.?spec.?storage.?persistent.hasValue() && !oldObject.?spec.?deletionProtection.orValue( 'etcd.database.coreos.com/deletion-protection' in oldObject.metadata.?finalizers.orValue([]) || oldObject.?status.?conditions.orValue([]).exists(c, c.type == 'DeletionProtected'))"
   - name: first-cascading-deletion
     expression: "!has(oldObject.metadata.deletionTimestamp) && request.?options.?propagationPolicy.orValue('') != 'Orphan'"
   validations:

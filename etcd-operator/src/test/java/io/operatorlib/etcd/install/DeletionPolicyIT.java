@@ -4,6 +4,7 @@ import static io.operatorlib.etcd.install.Manifests.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
+import io.operatorlib.etcd.internal.takeback.DeletionProtection;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,10 +66,10 @@ final class DeletionPolicyIT {
             assertThat(listLeftClaims(kubectl, at).successful())
                     .containsPattern("shop +plain-data .* plain")
                     .doesNotContain("db-data", "foreign-data");
-            String advice = refusal.substring(refusal.indexOf("kubectl") + "kubectl".length())
-                    .strip();
-            run(Path.of("sh"), "-c", kubectl + " " + at + " " + advice).successful();
+            followAdvice(refusal, kubectl, at);
             run(kubectl, at, "-nshop", "delete", "etcdcluster/db").successful();
+
+            assertAnOmissionEndsNoProtection(kubectl, at, folder);
 
             run(kubectl, at, "delete", "namespace", "shop", "--wait=false").successful();
             until("deleted", kubectl, at, "-nshop", "delete", "etcdcluster/other");
@@ -79,6 +80,37 @@ final class DeletionPolicyIT {
                     .as("no claim counts as left if the clusters cannot be read")
                     .doesNotContain("-data");
         }
+    }
+
+    private static void followAdvice(String refusal, Path kubectl, String at) throws Exception {
+        String advice = refusal.substring(refusal.indexOf("kubectl") + "kubectl".length())
+                .strip();
+        run(Path.of("sh"), "-c", kubectl + " " + at + " " + advice).successful();
+    }
+
+    /** The patches store what an operator leaves: the finalizer, and the condition, which also outlasts a replace. */
+    private static void assertAnOmissionEndsNoProtection(Path kubectl, String at, Path folder) throws Exception {
+        Path omitted = Files.writeString(folder.resolve("omitted.yaml"), CLUSTER.formatted("kept", ""));
+        String cluster = "etcdcluster/kept";
+        String finalizer = "-p={\"metadata\":{\"finalizers\":[\"" + DeletionProtection.FINALIZER + "\"]}}";
+        String condition = """
+                -p={"status":{"conditions":[{"type":"DeletionProtected","status":"True","reason":"DataOutlivesDeletion",
+                "message":"","lastTransitionTime":"2030-12-24T02:30:00Z"}]}}""";
+        String removed = "spec.deletionProtection was removed";
+        run(kubectl, at, "-nshop", "create", "-f", omitted).successful();
+        run(kubectl, at, "-nshop", "patch", cluster, "--type=merge", finalizer).successful();
+        assertThat(run(kubectl, at, "-nshop", "delete", cluster, "--wait=false").output())
+                .contains(removed);
+
+        run(kubectl, at, "-nshop", "patch", cluster, "--type=merge", "--subresource=status", condition)
+                .successful();
+        run(kubectl, at, "-nshop", "replace", "-f", omitted).successful();
+        String refusal =
+                run(kubectl, at, "-nshop", "delete", cluster, "--wait=false").output();
+        assertThat(refusal).contains(removed);
+
+        followAdvice(refusal, kubectl, at);
+        run(kubectl, at, "-nshop", "delete", cluster).successful();
     }
 
     /** A claim for each of two clusters, and one of another application. */

@@ -169,11 +169,11 @@ class EtcdUpgradeSnapshotTest {
 
     @Slow
     @Test
-    void withoutTheFieldTheUpgradeGoesOn() {
+    void withAnEmptyNameTheUpgradeGoesOn() {
         try (var sim = Sim.seeded(1)) {
             var cluster = running(sim, 1);
-            waits(cluster.version(NEW), "remove spec.upgradeBackup");
-            cluster.editSpec("upgradeBackup", "null");
+            waits(cluster.version(NEW), "set spec.upgradeBackup to");
+            cluster.editSpec("upgradeBackup", "\"\"");
             cluster.converges(1);
             assertThat(cluster.state().condition("UpgradeSnapshot")).isEmpty();
         }

@@ -108,7 +108,7 @@ public final class UpgradeSnapshot implements RolloutGate {
                 .flatMap(request -> request.problem().or(request::progress))
                 .orElse("it has not begun; create that EtcdBackup if it does not exist");
         return "the change to " + declared + " waits for a verified snapshot by the EtcdBackup " + backup + ": " + state
-                + ". To go on without one, remove spec.upgradeBackup";
+                + ". To go on without one, set spec.upgradeBackup to \"\"";
     }
 
     /** Creates the request, after it has deleted one that is outdated. */

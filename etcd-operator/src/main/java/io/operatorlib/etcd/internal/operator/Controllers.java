@@ -152,13 +152,13 @@ public final class Controllers {
                         .looksUp(V1ConfigMap.class, RequestLabels::nameUpgradeSnapshot))
                 .cleanup(
                         DeletionProtection.FINALIZER,
-                        cluster -> cluster.spec().isProtected(),
-                        DeletionProtection::cleanUp)
+                        KeptFields::needsFinalizer,
+                        seen -> DeletionProtection.cleanUp(KeptFields.apply(seen)))
                 .reconcile(seen -> planCluster(seen, image, readsNodes, uploaders.isPresent()));
     }
 
     /**
-     * Plans an EtcdCluster, with the {@link EffectiveSpec}.
+     * Plans an EtcdCluster, with its {@link KeptFields} and the {@link EffectiveSpec}.
      *
      * <ol>
      *   <li>A request for a snapshot or a restore that has lost its label gets it back, and nothing else happens.
@@ -168,10 +168,11 @@ public final class Controllers {
      * </ol>
      */
     private static Plan<ClusterStatus> planCluster(
-            Observed<ClusterSpec, ClusterStatus> stated,
+            Observed<ClusterSpec, ClusterStatus> written,
             OperatorImage image,
             boolean readsNodes,
             boolean observesUploaders) {
+        var stated = KeptFields.apply(written);
         var seen = EffectiveSpec.apply(stated);
         var plan = RequestLabels.repairUpgradeSnapshot(seen)
                 .or(() -> RequestLabels.repairBegunRestore(seen))
@@ -183,8 +184,9 @@ public final class Controllers {
                         readsNodes ? seen.watched(NodeView.class) : List.of(),
                         observesUploaders));
         var inventory = MemberInventory.of(seen);
-        return DeletionProtection.addNoteAndConditions(
+        plan = DeletionProtection.addNoteAndConditions(
                 seen, inventory, noteProtections(stated.spec(), seen, inventory).and(plan));
+        return KeptFields.addMarkAndCondition(written, seen.spec(), plan);
     }
 
     /** Writes into the bootstrap record what omitted fields stand for. A refusal stops no other step. */
@@ -198,6 +200,7 @@ public final class Controllers {
         var record = BootstrapRecord.read(map);
         var changes = new TreeMap<>(RollbackGuard.findChanges(map, record, stated, seen));
         changes.putAll(Protections.findNote(map, record, inventory, seen.spec()));
+        changes.putAll(KeptFields.findNotes(map, seen.spec()));
         return changes.isEmpty()
                 ? none
                 : none.independently(none.patch(map, Map.of("metadata", Map.of("annotations", changes))));

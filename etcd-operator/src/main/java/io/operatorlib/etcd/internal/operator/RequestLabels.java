@@ -50,7 +50,7 @@ final class RequestLabels {
 
     /** For the lookup that {@link #repairUpgradeSnapshot} reads. */
     static Set<String> nameUpgradeSnapshot(Observed<ClusterSpec, ClusterStatus> seen) {
-        return name(findUpgradeSnapshot(seen));
+        return name(findUpgradeSnapshot(KeptFields.apply(seen)));
     }
 
     /** The repair of the request for the snapshot before an upgrade; empty if none is needed. */

@@ -48,7 +48,7 @@ public final class DeletionProtection {
         }
         return plan.warningEvent(
                 "DeletionProtected",
-                "spec.deletionProtection is true, so the members and their volumes are kept. To take them back, create the"
+                "the cluster has deletion protection, so the members and their volumes are kept. To take them back, create the"
                         + " EtcdCluster again. To delete them, run: kubectl -n "
                         + seen.meta().namespace()
                         + " delete pod,pvc,service,pdb,secret,configmap -l " + Labels.APP + "=etcd," + Labels.CLUSTER

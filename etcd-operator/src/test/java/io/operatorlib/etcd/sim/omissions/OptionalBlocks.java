@@ -18,26 +18,35 @@ final class OptionalBlocks {
     private OptionalBlocks() {}
 
     static List<String> list(Crd crd) {
+        return list(crd, /* blocks= */ true);
+    }
+
+    /** The other fields that may be omitted: scalars and lists. */
+    static List<String> listValues(Crd crd) {
+        return list(crd, /* blocks= */ false);
+    }
+
+    private static List<String> list(Crd crd, boolean blocks) {
         var hub = Json.objects(Json.parse(crd.json()), "spec", "versions").getFirst();
-        return list("", Json.object(hub, "schema", "openAPIV3Schema", "properties", "spec"))
+        return list("", Json.object(hub, "schema", "openAPIV3Schema", "properties", "spec"), blocks)
                 .toList();
     }
 
-    private static Stream<String> list(String prefix, JsonObject schema) {
+    private static Stream<String> list(String prefix, JsonObject schema, boolean blocks) {
         var required = Json.list(schema, "required").stream()
                 .map(name -> name.getAsString())
                 .toList();
-        return Json.object(schema, "properties").entrySet().stream()
-                .filter(field -> Json.text(field.getValue(), "type").equals("object")
-                        || (Json.flag(field.getValue(), "x-kubernetes-preserve-unknown-fields")
-                                && !QUANTITIES.contains(field.getKey())))
-                .flatMap(field -> Stream.concat(
-                        required.contains(field.getKey()) ? Stream.empty() : Stream.of(prefix + field.getKey()),
-                        OF_KUBERNETES.contains(field.getKey())
-                                ? Stream.empty()
-                                : list(
-                                        prefix + field.getKey() + ".",
-                                        field.getValue().getAsJsonObject())));
+        return Json.object(schema, "properties").entrySet().stream().flatMap(field -> {
+            String name = field.getKey();
+            var type = field.getValue().getAsJsonObject();
+            boolean isBlock = Json.text(type, "type").equals("object")
+                    || (Json.flag(type, "x-kubernetes-preserve-unknown-fields") && !QUANTITIES.contains(name));
+            return Stream.concat(
+                    isBlock == blocks && !required.contains(name) ? Stream.of(prefix + name) : Stream.empty(),
+                    isBlock && !OF_KUBERNETES.contains(name)
+                            ? list(prefix + name + ".", type, blocks)
+                            : Stream.empty());
+        });
     }
 
     static boolean has(JsonObject spec, String block) {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param upgradePath releases instead of those that the operator chooses for an upgrade
  * @param restoreFrom the snapshot with whose data a new cluster starts
  * @param userSecret the Secret with the user with which the operator asks etcd
+ * @param statedUpgradeBackup unlike other texts, an empty one differs from an omitted one: it ends the snapshots before upgrades
  */
 @Description("The desired state of an etcd cluster. Changes are rolled out one member at a time.")
 @Rule(
@@ -128,8 +129,9 @@ public record ClusterSpec(
         @Description("Name of an EtcdBackup of this cluster, used to take and verify a snapshot before each version"
                 + " change. Default: no snapshot is taken.")
         @MaxLength(253)
+        @SerializedName("upgradeBackup")
         @Nullable
-        String upgradeBackup,
+        String statedUpgradeBackup,
 
         @Description("Users and their permissions. Requires etcd 3.5 or later, and a userSecret for the root user."
                 + " Default: the operator does not manage authentication.")
@@ -168,7 +170,6 @@ public record ClusterSpec(
         repository = EmptyValues.text(repository);
         image = EmptyValues.text(image);
         userSecret = EmptyValues.text(userSecret);
-        upgradeBackup = EmptyValues.text(upgradeBackup);
         storageSpec = EmptyValues.removed(storageSpec);
         scheduling = EmptyValues.removed(scheduling);
         options = EmptyValues.removed(options);
@@ -206,6 +207,20 @@ public record ClusterSpec(
     /** The same spec with other values of the three fields that protect the data. */
     public ClusterSpec with(
             @Nullable TlsSpec otherTls, @Nullable StorageSpec otherStorage, @Nullable ClusterOptions otherOptions) {
+        return copy(otherTls, otherStorage, otherOptions, deletionProtection, statedUpgradeBackup);
+    }
+
+    /** The same spec with other values of {@code deletionProtection} and {@code upgradeBackup}. */
+    public ClusterSpec withKept(@Nullable Boolean otherProtection, @Nullable String otherBackup) {
+        return copy(tlsSpec, storageSpec, options, otherProtection, otherBackup);
+    }
+
+    private ClusterSpec copy(
+            @Nullable TlsSpec otherTls,
+            @Nullable StorageSpec otherStorage,
+            @Nullable ClusterOptions otherOptions,
+            @Nullable Boolean otherProtection,
+            @Nullable String otherBackup) {
         return new ClusterSpec(
                 size,
                 version,
@@ -222,13 +237,18 @@ public record ClusterSpec(
                 restoreFrom,
                 otherTls,
                 userSecret,
-                upgradeBackup,
+                otherBackup,
                 authentication,
                 clientService,
-                deletionProtection,
+                otherProtection,
                 disruptionBudget,
                 maintenance,
                 legacyDefaults);
+    }
+
+    /** The EtcdBackup that takes a snapshot before an upgrade; null if there is none. */
+    public @Nullable String upgradeBackup() {
+        return EmptyValues.text(statedUpgradeBackup);
     }
 
     /** The settings of the Service for clients. */

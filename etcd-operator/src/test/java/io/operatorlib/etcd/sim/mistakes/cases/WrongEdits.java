@@ -237,7 +237,8 @@ public final class WrongEdits {
                                 "3",
                                 "0")
                         .namedBy("maxUnavailable"),
-                ofCluster("backup-missing", Fate.REPORTED, "version: '3.6.19', upgradeBackup: '%s'", "nigthly", ""),
+                ofCluster("backup-missing", Fate.REPORTED, "version: '3.6.19', upgradeBackup: '%s'", "nigthly", "")
+                        .after("upgradeBackup: ''"), // a revert that omits the field would keep the name
                 ofCluster(
                         "time-zone",
                         Fate.EDIT_REFUSED,

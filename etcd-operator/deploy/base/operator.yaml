@@ -137,14 +137,6 @@ rules:
   - list
   - watch
 - apiGroups:
-  - ""
-  resources:
-  - limitranges
-  verbs:
-  - get
-  - list
-  - watch
-- apiGroups:
   - batch
   resources:
   - cronjobs

@@ -143,14 +143,6 @@ rulesForAllNamespaces:
     - list
     - watch
   - apiGroups:
-    - ""
-    resources:
-    - limitranges
-    verbs:
-    - get
-    - list
-    - watch
-  - apiGroups:
     - batch
     resources:
     - cronjobs
@@ -445,14 +437,6 @@ rulesForSomeNamespaces:
     - endpoints
     resourceNames:
     - etcd-operator
-    verbs:
-    - get
-    - list
-    - watch
-  - apiGroups:
-    - ""
-    resources:
-    - limitranges
     verbs:
     - get
     - list

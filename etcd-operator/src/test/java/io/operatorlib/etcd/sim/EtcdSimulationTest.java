@@ -50,7 +50,6 @@ class EtcdSimulationTest {
             "delete poddisruptionbudgets.policy",
             "delete services",
             "get leases.coordination.k8s.io etcd-operator",
-            "get limitranges", // of a kind that is only watched
             // the Service of the conversion webhook, which these scenarios do not serve
             "get services etcd-operator-webhook",
             "patch services etcd-operator-webhook",

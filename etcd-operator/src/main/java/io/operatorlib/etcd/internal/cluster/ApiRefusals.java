@@ -26,6 +26,15 @@ public final class ApiRefusals {
                 && mentions(outcome, "Pod", String.valueOf(id));
     }
 
+    /** Tells whether a LimitRange, or the limit that it has supplied, does not allow a pod's request for {@code cpu} or {@code memory}. */
+    public static boolean isByLimitRange(Outcome outcome, String resource) {
+        return Stream.of(
+                        resource + " usage per ",
+                        resource + " max limit to request ratio",
+                        "less than or equal to " + resource + " limit")
+                .anyMatch(text -> mentions(outcome, "Pod", text));
+    }
+
     /** The words of the API server, without the other failed steps that the library appends. */
     public static String quote(Outcome.Failed failed) {
         int others = failed.message().indexOf("; also failed: ");

@@ -37,7 +37,7 @@ import io.operatorlib.etcd.internal.cluster.membership.Survivors;
 import io.operatorlib.etcd.internal.cluster.membership.VersionObserver;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.placement.NodeView;
-import io.operatorlib.etcd.internal.cluster.pods.LimitRangeView;
+import io.operatorlib.etcd.internal.cluster.pods.DefaultRequests;
 import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.pods.PlatformIds;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
@@ -132,7 +132,6 @@ public final class Controllers {
                 .watches(MemberVolume.SELECTION, MemberVolume::clusterOf)
                 .watches(CoreOsOperator.LOCKS, (cluster, operator) -> operator.concerns(cluster))
                 .watches(RestoreRequest.SELECTION, RestoreRequest::target)
-                .watches(LimitRangeView.SELECTION, (cluster, range) -> range.concerns(cluster))
                 .reads(V1Secret.class, NamedSecrets.class, MemberSecrets::interval, MemberSecrets::read)
                 .serverPerResource()
                 .polls(Membership.class, MembershipObserver::interval, new MembershipObserver(etcd))
@@ -162,7 +161,7 @@ public final class Controllers {
      *
      * <ol>
      *   <li>A request for a snapshot or a restore that has lost its label gets it back, and nothing else happens.
-     *   <li>Otherwise, if the platform has just refused the pods' user ID, that is noted on the resource, and nothing else happens.
+     *   <li>Otherwise, if the platform has just refused the pods' user ID or a default request, that is noted, and nothing else happens.
      *   <li>Otherwise {@link ClusterReconciler} plans the members. This is the usual case: the creation, a resize, a repair, an upgrade.
      *   <li>Each of these plans also gets what protects the cluster's data from a deletion, and from a rollback of the operator.
      * </ol>
@@ -177,6 +176,7 @@ public final class Controllers {
         var plan = RequestLabels.repairUpgradeSnapshot(seen)
                 .or(() -> RequestLabels.repairBegunRestore(seen))
                 .or(() -> PlatformIds.detect(seen))
+                .or(() -> DefaultRequests.giveWay(seen))
                 .orElseGet(() -> ClusterReconciler.plan(
                         seen,
                         stated.spec(),
@@ -200,7 +200,7 @@ public final class Controllers {
         var record = BootstrapRecord.read(map);
         var changes = new TreeMap<>(RollbackGuard.findChanges(map, record, stated, seen));
         changes.putAll(Protections.findNote(map, record, inventory, seen.spec()));
-        changes.putAll(KeptFields.findNotes(map, seen.spec()));
+        changes.putAll(KeptFields.findNotes(map, seen));
         return changes.isEmpty()
                 ? none
                 : none.independently(none.patch(map, Map.of("metadata", Map.of("annotations", changes))));

@@ -30,7 +30,6 @@ import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.placement.NodeView;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
 import io.operatorlib.etcd.internal.cluster.pods.JoinFlags;
-import io.operatorlib.etcd.internal.cluster.pods.LimitRangeView;
 import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
 import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.pods.PodView;
@@ -79,7 +78,6 @@ public final class ClusterFixture {
     final List<CoreOsOperator> coreOsOperators = new ArrayList<>();
     public final List<V1PodDisruptionBudget> budgets = new ArrayList<>();
     public final Map<String, String> releases = new TreeMap<>();
-    public final List<LimitRangeView> limitRanges = new ArrayList<>();
     final List<NodeView> nodes = new ArrayList<>();
     public long generation = 1;
     public final Map<String, String> annotations = new TreeMap<>();
@@ -222,7 +220,6 @@ public final class ClusterFixture {
                 .watched(V1PersistentVolumeClaim.class, List.copyOf(claims.values()))
                 .watched(CoreOsOperator.class, coreOsOperators)
                 .watched(RestoreRequest.class, requests)
-                .watched(LimitRangeView.class, limitRanges)
                 .externalState(Membership.class, membership, whyNoMembership)
                 .externalState(ClusterVersion.class, version)
                 .externalState(NamedSecrets.class, named, whyNoSecrets)

@@ -2,7 +2,6 @@ package io.operatorlib.etcd.internal.takeback;
 
 import io.operatorlib.Observed;
 import io.operatorlib.Resource;
-import io.operatorlib.etcd.internal.cluster.pods.LimitRangeView;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import java.util.List;
@@ -15,6 +14,6 @@ public final class FirstCluster {
     public static Observed.Builder<ClusterSpec, ClusterStatus> observe(Resource<ClusterSpec, ClusterStatus> cluster) {
         var builder = Observed.of(ClusterSpec.KIND, cluster);
         Part.CLASSES.forEach(type -> builder.watched(type, List.of()));
-        return builder.watched(LimitRangeView.class, List.of());
+        return builder;
     }
 }

@@ -22,7 +22,7 @@ final class RemovedValuesTest {
     /** Protections whose removal changes nothing, or is reported. Each needs a test in this package. */
     private static final String GUARDED = """
             deletionProtection upgradeBackup options.autoCompactionMode options.autoCompactionRetention
-            schedule.continuous store.kmsKeyId store.serverSideEncryption""";
+            clientService.loadBalancerSourceRanges schedule.continuous store.kmsKeyId store.serverSideEncryption""";
 
     /** Protections that are on if they are omitted. */
     private static final String ON_BY_DEFAULT = """
@@ -31,7 +31,7 @@ final class RemovedValuesTest {
 
     /** These can be stricter than their default, to which a removal leads back. */
     private static final String BACK_TO_DEFAULT = """
-            clientService.loadBalancerSourceRanges disruptionBudget.maxUnavailable keepVolumes options.signedTokens paused
+            disruptionBudget.maxUnavailable keepVolumes options.signedTokens paused
             scheduling.antiAffinity scheduling.topologySpreadConstraints storage.persistent.retention tls.updates""";
 
     private static final String NO_PROTECTION = """
@@ -50,6 +50,7 @@ final class RemovedValuesTest {
             tls.secrets.peer tls.secrets.server to.acceptUnproven to.latest to.revision to.time undo upgradePath userSecret
             volume.path""";
 
+    private static final String CLIENTS = Site.CORE + "services/db-client";
     private static final String KEPT = "ProtectionKept";
     private static final String STATED = ", deletionProtection: true, upgradeBackup: db";
     private static final String ENDED = ", deletionProtection: false, upgradeBackup: ''";
@@ -123,6 +124,35 @@ final class RemovedValuesTest {
             assertThat(List.of(KEPT, "DeletionProtected", "UpgradeSnapshot"))
                     .allMatch(type -> site.condition(CLUSTER, type).equals("none"));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"APPLY", "REPLACE"})
+    void aLoadBalancerKeepsItsSourceRangesUntilTheSpecStatesAllAddresses(Edit edit) {
+        try (var site = new Site()) {
+            String service = ", clientService: {type: LoadBalancer%s}";
+            String ranges = ", loadBalancerSourceRanges: ['%s']";
+            site.write(edit, CLUSTER, cluster("3.6.18", service.formatted(ranges.formatted("10.0.0.0/8"))));
+            site.reports(CLUSTER, "Ready", "True");
+
+            site.write(edit, CLUSTER, cluster("3.6.18", service.formatted("")));
+            site.kubernetes.delete(CLIENTS);
+            site.pass(5);
+            assertThat(readSourceRanges(site)).isEqualTo("[\"10.0.0.0/8\"]");
+            assertThat(site.condition(CLUSTER, KEPT)).contains("accepts only 10.0.0.0/8", "[0.0.0.0/0]");
+
+            site.write(edit, CLUSTER, cluster("3.6.18", service.formatted(ranges.formatted("0.0.0.0/0"))));
+            site.pass(2);
+            site.write(edit, CLUSTER, cluster("3.6.18", service.formatted("")));
+            site.pass(2);
+            assertThat(readSourceRanges(site)).isEqualTo("[]");
+            assertThat(site.condition(CLUSTER, KEPT)).isEqualTo("none");
+        }
+    }
+
+    private static String readSourceRanges(Site site) {
+        return Json.list(site.kubernetes.get(CLIENTS).orElseThrow(), "spec", "loadBalancerSourceRanges")
+                .toString();
     }
 
     @Test

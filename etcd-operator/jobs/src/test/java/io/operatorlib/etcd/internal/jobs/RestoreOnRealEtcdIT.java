@@ -16,7 +16,6 @@ import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.bootstrap.MemberTemplate;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.pods.InitialData;
-import io.operatorlib.etcd.internal.cluster.pods.LimitRangeView;
 import io.operatorlib.etcd.internal.cluster.pods.MemberPod;
 import io.operatorlib.etcd.internal.cluster.secrets.IssuedSecret;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
@@ -132,7 +131,6 @@ final class RestoreOnRealEtcdIT {
         return Observed.of(ClusterSpec.KIND, new Resource<>(meta, parsed, null))
                 .owned(IssuedSecret.class, List.of())
                 .owned(V1ConfigMap.class, List.of())
-                .watched(LimitRangeView.class, List.of())
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package io.operatorlib.etcd.internal.cluster.bootstrap;
 
+import com.google.common.base.Splitter;
 import com.google.gson.Gson;
 import com.google.gson.reflect.TypeToken;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -85,8 +86,10 @@ public record BootstrapRecord(
     /** The revision with which the last restore went on. */
     public static final String RESTORED_REVISION = EtcdCluster.GROUP + "/restored-revision";
 
-    /** On a record from its creation: new pods may get the default requests. Earlier releases did not write it. */
-    private static final String DEFAULT_REQUESTS = EtcdCluster.GROUP + "/default-requests";
+    /** The resources for which new pods get a default request, separated by commas. Earlier releases did not write it. */
+    public static final String DEFAULT_REQUESTS = EtcdCluster.GROUP + "/default-requests";
+
+    private static final String FIRST_DEFAULT_REQUESTS = "cpu,memory";
 
     private static final String VERSION_PREFIX = "3.";
 
@@ -143,11 +146,12 @@ public record BootstrapRecord(
                 .filter(map -> Objects.requireNonNull(map.getMetadata()).getDeletionTimestamp() == null);
     }
 
-    /** False if an earlier release has created the record. The first pods are planned together with theirs. */
-    public static boolean allowsDefaultRequests(Observed<?, ?> seen) {
-        return find(seen)
-                .map(map -> annotations(map).containsKey(DEFAULT_REQUESTS))
-                .orElse(true);
+    /** The value of {@link #DEFAULT_REQUESTS}. The first pods are planned together with their record. */
+    public static List<String> listDefaultRequests(Observed<?, ?> seen) {
+        String names = find(seen)
+                .map(map -> annotations(map).getOrDefault(DEFAULT_REQUESTS, ""))
+                .orElse(FIRST_DEFAULT_REQUESTS);
+        return Splitter.on(',').omitEmptyStrings().splitToList(names);
     }
 
     public static BootstrapRecord read(V1ConfigMap map) {
@@ -235,7 +239,7 @@ public record BootstrapRecord(
             data.put(seed, seedEntry(seen.meta(), seed));
         }
         var meta = seen.ownedMeta(configMapName(seen.meta().name())).labels(Labels.of(seen.meta()));
-        meta.putAnnotationsItem(DEFAULT_REQUESTS, "true");
+        meta.putAnnotationsItem(DEFAULT_REQUESTS, FIRST_DEFAULT_REQUESTS);
         if (!armed.isEmpty()) {
             meta.putAnnotationsItem(ARMED, GSON.toJson(armed));
         }

@@ -5,7 +5,11 @@ import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.openapi.models.V1ResourceRequirements;
 import io.operatorlib.Observed;
+import io.operatorlib.Plan;
+import io.operatorlib.etcd.internal.cluster.ApiRefusals;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,14 +25,13 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>A cluster of an earlier release gets no default. Its nodes may have no room for one, and a member is bound to the node of its volume.
  *   <li>A request or a limit of the user counts. Kubernetes takes a limit as the request.
- *   <li>A LimitRange that names the resource counts. It supplies a request, or demands a value from the user, and might refuse the default.
+ *   <li>A default that a LimitRange has refused is left out from then on, so that the LimitRange supplies the request.
  *   <li>Otherwise etcd requests the default, without a limit.
  * </ol>
  *
- * <p><b>Guarantees.</b> The defaults are no part of the members' template. So no member is outdated because of them, also for an earlier release,
- * and a change of a LimitRange reaches only new pods.
+ * <p><b>Guarantees.</b> The defaults are no part of the members' template. So no member is outdated because of them, also for an earlier release.
  */
-final class DefaultRequests {
+public final class DefaultRequests {
     /** Enough for the heartbeats and probes of a small etcd, and little enough for three members on a laptop. */
     private static final Map<String, Quantity> DEFAULTS =
             Map.of("cpu", Quantity.fromString("100m"), "memory", Quantity.fromString("256Mi"));
@@ -38,11 +41,9 @@ final class DefaultRequests {
     /** The resources of etcd's container in this pod, with the defaults; null if it has none. */
     static @Nullable V1ResourceRequirements complete(Observed<?, ?> seen, V1PodSpec pod) {
         var stated = findOfEtcd(pod).orElse(null);
-        var lacking = listLacking(pod).stream()
-                .filter(resource -> seen.watched(LimitRangeView.class).stream()
-                        .noneMatch(range -> range.resources().contains(resource)))
-                .toList();
-        if (lacking.isEmpty() || !BootstrapRecord.allowsDefaultRequests(seen)) {
+        var allowed = BootstrapRecord.listDefaultRequests(seen);
+        var lacking = listLacking(pod).stream().filter(allowed::contains).toList();
+        if (lacking.isEmpty()) {
             return stated;
         }
         var given = Objects.requireNonNullElseGet(stated, V1ResourceRequirements::new);
@@ -55,16 +56,36 @@ final class DefaultRequests {
                 .claims(given.getClaims());
     }
 
+    /** The plan that gives up a default which a LimitRange has just refused; empty if it has refused none. */
+    public static Optional<Plan<ClusterStatus>> giveWay(Observed<ClusterSpec, ?> seen) {
+        var allowed = BootstrapRecord.listDefaultRequests(seen);
+        var stated = listNamed(Stream.ofNullable(seen.spec().resources()));
+        var remaining = allowed.stream()
+                .filter(resource ->
+                        stated.contains(resource) || !ApiRefusals.isByLimitRange(seen.lastOutcome(), resource))
+                .toList();
+        if (remaining.equals(allowed)) {
+            return Optional.empty();
+        }
+        var note = BootstrapRecord.annotate(BootstrapRecord.DEFAULT_REQUESTS, String.join(",", remaining));
+        return BootstrapRecord.find(seen)
+                .map(record -> Plan.<ClusterStatus>withoutStatus().patch(record, note));
+    }
+
     /** The resources for which neither etcd's container nor the pod as a whole has a request or a limit, ascending. */
     static List<String> listLacking(V1PodSpec pod) {
-        var named = Stream.concat(findOfEtcd(pod).stream(), Stream.ofNullable(pod.getResources()))
-                .flatMap(resources -> Stream.of(resources.getRequests(), resources.getLimits()))
-                .filter(Objects::nonNull)
-                .flatMap(values -> values.keySet().stream())
-                .toList();
+        var named = listNamed(Stream.concat(findOfEtcd(pod).stream(), Stream.ofNullable(pod.getResources())));
         return DEFAULTS.keySet().stream()
                 .filter(resource -> !named.contains(resource))
                 .sorted()
+                .toList();
+    }
+
+    private static List<String> listNamed(Stream<V1ResourceRequirements> requirements) {
+        return requirements
+                .flatMap(resources -> Stream.of(resources.getRequests(), resources.getLimits()))
+                .filter(Objects::nonNull)
+                .flatMap(values -> values.keySet().stream())
                 .toList();
     }
 

@@ -50,4 +50,13 @@ public record ClientServiceSpec(
                         .filter(range -> range != null && !range.isEmpty())
                         .toList();
     }
+
+    /** Tells whether these are the settings of a load balancer that names no source ranges. */
+    public boolean omitsSourceRanges() {
+        return "LoadBalancer".equals(type) && loadBalancerSourceRanges.isEmpty();
+    }
+
+    public ClientServiceSpec withSourceRanges(List<String> ranges) {
+        return new ClientServiceSpec(type, labels, annotations, nodePort, ranges);
+    }
 }

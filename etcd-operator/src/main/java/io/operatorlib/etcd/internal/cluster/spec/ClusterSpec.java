@@ -207,12 +207,13 @@ public record ClusterSpec(
     /** The same spec with other values of the three fields that protect the data. */
     public ClusterSpec with(
             @Nullable TlsSpec otherTls, @Nullable StorageSpec otherStorage, @Nullable ClusterOptions otherOptions) {
-        return copy(otherTls, otherStorage, otherOptions, deletionProtection, statedUpgradeBackup);
+        return copy(otherTls, otherStorage, otherOptions, deletionProtection, statedUpgradeBackup, clientService);
     }
 
-    /** The same spec with other values of {@code deletionProtection} and {@code upgradeBackup}. */
-    public ClusterSpec withKept(@Nullable Boolean otherProtection, @Nullable String otherBackup) {
-        return copy(tlsSpec, storageSpec, options, otherProtection, otherBackup);
+    /** The same spec with other values of {@code deletionProtection}, {@code upgradeBackup} and {@code clientService}. */
+    public ClusterSpec withKept(
+            @Nullable Boolean otherProtection, @Nullable String otherBackup, @Nullable ClientServiceSpec otherService) {
+        return copy(tlsSpec, storageSpec, options, otherProtection, otherBackup, otherService);
     }
 
     private ClusterSpec copy(
@@ -220,7 +221,8 @@ public record ClusterSpec(
             @Nullable StorageSpec otherStorage,
             @Nullable ClusterOptions otherOptions,
             @Nullable Boolean otherProtection,
-            @Nullable String otherBackup) {
+            @Nullable String otherBackup,
+            @Nullable ClientServiceSpec otherService) {
         return new ClusterSpec(
                 size,
                 version,
@@ -239,7 +241,7 @@ public record ClusterSpec(
                 userSecret,
                 otherBackup,
                 authentication,
-                clientService,
+                otherService,
                 otherProtection,
                 disruptionBudget,
                 maintenance,

@@ -8,11 +8,14 @@ import io.kubernetes.client.openapi.models.V1Namespace;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1ResourceQuota;
 import io.operatorlib.ResourceKey;
+import io.operatorlib.etcd.FailedSteps;
+import io.operatorlib.etcd.internal.cluster.ApiRefusals;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import io.operatorlib.etcd.internal.restore.seed.SeedRestore;
 import io.operatorlib.internal.json.Codec;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.kube.ApiException;
 import io.operatorlib.internal.kube.BuiltInKinds;
 import io.operatorlib.internal.kube.KubeClient;
 import io.operatorlib.testing.contract.KubeApiServerProcess;
@@ -70,31 +73,44 @@ final class DefaultRequestsOnRealServerIT {
                 .getFirst());
     }
 
-    /** @param refusal of a pod with the defaults; null if they would only take the place of the namespace's */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            default: {cpu: 50m, memory: 128Mi}                  | {cpu=50m, memory=128Mi}  | must be less than or equal to
-            defaultRequest: {cpu: 500m}                         | {cpu=500m, memory=256Mi} |
-            min: {cpu: 200m, memory: 512Mi}                     | {cpu=200m, memory=512Mi} | minimum cpu usage
-            max: {memory: 200Mi}                                | {cpu=100m, memory=200Mi} | must be less than or equal to
-            default: {cpu: '1'}, maxLimitRequestRatio: {cpu: '2'} | {cpu=1, memory=256Mi}  | ratio
+            default: {cpu: 50m, memory: 128Mi}                    | {cpu=50m, memory=128Mi}
+            defaultRequest: {cpu: 500m}                           | {cpu=100m, memory=256Mi}
+            min: {cpu: 200m, memory: 512Mi}                       | {cpu=200m, memory=512Mi}
+            max: {memory: 200Mi}                                  | {cpu=100m, memory=200Mi}
+            default: {cpu: '1'}, maxLimitRequestRatio: {cpu: '2'} | {cpu=1, memory=256Mi}
             """)
-    void aLimitRangeAdmitsTheMembersAndGivesThemItsRequests(String item, String requests, String refusal) {
+    void aLimitRangeAdmitsTheMembersOnceTheRefusedDefaultsAreLeftOut(String item, String requests) {
         String namespace = createNamespace();
-        var range = client.create(
+        client.create(
                 BuiltInKinds.of(V1LimitRange.class),
                 namespace,
                 Json.parse(
                         "{apiVersion: v1, kind: LimitRange, metadata: {name: range}, spec: {limits: [{type: Container, "
                                 + item + "}]}}"),
                 "test");
-        var cluster = new ClusterFixture(SHORTEST);
-        var withDefaults = cluster.pod().seed("db-b");
-        cluster.limitRanges.add(LimitRangeView.of(Codec.SHARED.decode(V1LimitRange.class, range)));
+        var cluster = new ClusterFixture(SHORTEST).formed();
 
-        assertThat(create(namespace, cluster.pod().seed("db-a"))).isEqualTo(requests);
-        if (refusal != null) {
-            assertThatThrownBy(() -> create(namespace, withDefaults)).hasMessageContaining(refusal);
+        assertThat(createGivingWay(namespace, cluster)).isEqualTo(requests);
+    }
+
+    private String createGivingWay(String namespace, ClusterFixture cluster) {
+        var pod = cluster.pod().seed("db-a");
+        try {
+            return create(namespace, pod);
+        } catch (ApiException e) {
+            var refusal = FailedSteps.of(plan -> plan.create(pod), "Forbidden", e.getMessage());
+            var allowed = BootstrapRecord.listDefaultRequests(cluster.seen());
+            var remaining = allowed.stream()
+                    .filter(resource -> !ApiRefusals.isByLimitRange(refusal, resource))
+                    .toList();
+            assertThat(remaining).as(e.getMessage()).isNotEqualTo(allowed);
+            cluster.maps
+                    .getFirst()
+                    .getMetadata()
+                    .putAnnotationsItem(BootstrapRecord.DEFAULT_REQUESTS, String.join(",", remaining));
+            return createGivingWay(namespace, cluster);
         }
     }
 

@@ -2,15 +2,15 @@ package io.operatorlib.etcd.internal.cluster.pods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonParser;
 import io.kubernetes.client.openapi.models.V1Container;
-import io.kubernetes.client.openapi.models.V1LimitRange;
 import io.kubernetes.client.openapi.models.V1Pod;
+import io.operatorlib.etcd.FailedSteps;
 import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.reconcile.ClusterFixture;
 import io.operatorlib.etcd.sim.TestCluster;
+import io.operatorlib.testing.ApiFault;
 import io.operatorlib.testing.Sim;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,23 +60,6 @@ class DefaultRequestsTest {
         assertThat(listRequests(cluster.formed())).as("later").containsExactly(requests);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            type: Container, default: {memory: 64Mi}                  | {cpu=100m}
-            type: Container, defaultRequest: {cpu: 1}                 | {memory=256Mi}
-            type: Container, min: {cpu: 1, memory: 1Gi}               | {}
-            type: Pod, max: {memory: 64Mi}                            | {cpu=100m}
-            type: Container, maxLimitRequestRatio: {cpu: 2}           | {memory=256Mi}
-            type: PersistentVolumeClaim, max: {storage: 1Ti}          | {cpu=100m, memory=256Mi}
-            """)
-    void whatALimitRangeNamesIsLeftToIt(String item, String requests) {
-        var cluster = new ClusterFixture(SHORTEST);
-        cluster.limitRanges.add(LimitRangeView.of(
-                new Gson().fromJson("{metadata: {}, spec: {limits: [{" + item + "}]}}", V1LimitRange.class)));
-
-        assertThat(listRequests(cluster)).containsExactly(requests);
-    }
-
     @Test
     void aClusterOfAnEarlierReleaseGetsNoRequestsAndHasTheSameTemplate() {
         var cluster = new ClusterFixture(SHORTEST).formed().known();
@@ -93,25 +76,48 @@ class DefaultRequestsTest {
                 .containsEntry(Annotations.TEMPLATE, template);
     }
 
-    @Test
-    void aLimitRangeReachesOnlyTheNewPodsOfItsNamespace() {
+    /** The refusals are those that {@link DefaultRequestsOnRealServerIT} gets. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            "cpu":"100m"     | minimum cpu usage per Container is 200m, but request is 100m | {"memory":"256Mi"}
+            "memory":"256Mi" | must be less than or equal to memory limit of 128Mi          | {"cpu":"100m"}
+            """)
+    void aDefaultThatALimitRangeRefusesIsLeftOut(String request, String refusal, String remaining) {
         try (var sim = Sim.seeded(1)) {
             var cluster = new TestCluster(sim, TestCluster.shippedRole());
-            String range = JsonParser.parseString("""
-                    {apiVersion: v1, kind: LimitRange, metadata: {name: large},
-                     spec: {limits: [{type: Container, min: {cpu: '1'}}]}}""").toString();
-            cluster.kubernetes().create("/api/v1/namespaces/kube-system/limitranges", range);
+            refuse(sim, request, refusal);
+
             cluster.create(1);
+
             cluster.converges(1);
-
-            cluster.kubernetes().create("/api/v1/namespaces/default/limitranges", range);
             cluster.isStable();
-            cluster.resize(2);
-            cluster.converges(2);
-
             assertThat(cluster.kubernetes().list(TestCluster.PODS))
-                    .map(pod -> pod.toString().contains("\"cpu\":\"100m\""))
-                    .containsExactlyInAnyOrder(true, false);
+                    .singleElement()
+                    .asString()
+                    .contains("\"requests\":" + remaining);
         }
+    }
+
+    private static void refuse(Sim sim, String text, String refusal) {
+        sim.begin(new ApiFault.Refuse(
+                request -> request.path().endsWith("/pods")
+                        && String.valueOf(request.body()).contains(text),
+                403,
+                "Forbidden",
+                refusal,
+                Duration.ZERO));
+    }
+
+    /** A quota may demand the requests, and a user may correct a mistyped one. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'resources':{}                       | exceeded quota: team, requested: requests.cpu=100m
+            'resources':{'requests':{'cpu':'9'}} | must be less than or equal to cpu limit of 1
+            """)
+    void theDefaultsStayAfterOtherRefusals(String fields, String refusal) {
+        var cluster = new ClusterFixture(SHORTEST.replace("}", "," + fields + "}")).formed();
+        cluster.lastOutcome = FailedSteps.of(plan -> plan.create(cluster.pod().seed("db-a")), "Forbidden", refusal);
+
+        assertThat(DefaultRequests.giveWay(cluster.seen())).isEmpty();
     }
 }

@@ -18,7 +18,7 @@ public final class KubeApis {
      * <p>A test must name its cluster, for example with {@link #fromKubeconfig}.
      *
      * @throws IllegalStateException if there is none, or its settings cannot be used; the message names the field. Also if a test
-     *     framework such as JUnit has called this thread's code.
+     *     framework such as JUnit is running in this JVM.
      */
     public static KubeApi fromEnvironment() {
         TestCallers.refuse();

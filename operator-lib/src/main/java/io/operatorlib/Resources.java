@@ -90,7 +90,7 @@ public final class Resources {
      * must not be able to test guesses of a password against the hash. So the UID of an observed Secret counts, if the Secret has a value
      * that can be guessed. The hash then also changes when that Secret is created again, as in a restore. The UID does not count for a Secret
      * with only certificates, nor if any of the Secrets has a private key, or a {@linkplain GeneratedSecret generated value} of at least 12
-     * characters.
+     * characters. A user may overwrite such a value, so below 20 characters it must not look like words and numbers, as in {@code MyCompany2027}.
      *
      * <p>A Secret that your plan builds has no UID. If you have put a user's password into it, also pass the observed Secret that has the
      * password: {@code contentHash(List.of(rendered, login))}.

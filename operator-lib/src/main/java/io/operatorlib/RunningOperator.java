@@ -9,9 +9,9 @@ import java.util.Optional;
 /** An operator at work. */
 public interface RunningOperator {
     /**
-     * Stops: no new reconcile begins, those at work get the given time to end.
+     * Stops: no new reconcile begins, those at work get the given time to end, and are then interrupted.
      *
-     * @return whether all of it ended in that time
+     * @return whether all of it has ended
      */
     boolean stop(Duration atMost) throws InterruptedException;
 

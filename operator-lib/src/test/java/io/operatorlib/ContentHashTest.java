@@ -47,6 +47,8 @@ class ContentHashTest {
                 "app.conf=CERTIFICATEpassword=Winter2027",
                 "truststore.p12=PKCS12 password=Winter2027",
                 "drawn=Winter2027",
+                "drawn=MyCompany2027",
+                "drawn=Winter2027Admin",
                 "drawn=correcthorsebattery",
                 "drawn=Correct-Horse-Battery"
             })

@@ -20,7 +20,7 @@ final class EmbeddedGreeting {
     }
 
     static boolean stop(RunningOperator running) throws InterruptedException {
-        return running.stop(Duration.ofSeconds(20)); // false if a reconcile had to be interrupted
+        return running.stop(Duration.ofSeconds(20)); // false if a reconcile ignores the interrupt
     }
     // endregion
 }

@@ -16,6 +16,10 @@ public final class GuessableValues {
     private static final int SHORTEST_RANDOM = 12;
 
     private static final Pattern LETTERS_AND_DIGITS = Pattern.compile("(?=.*[a-z])(?=.*[A-Z])[A-Za-z0-9]++");
+
+    /** Such as {@code MyCompany2027}. About one random value of twelve characters in a hundred looks like this too. */
+    private static final Pattern FEW_WORDS = Pattern.compile("(?=.{0,19}$)(?=.*[a-z]{4})(?:[A-Z]?[a-z]++|[0-9]++)++");
+
     private static final Pattern BINARY = Pattern.compile("[\\x00-\\x08\\x0e-\\x1f\\uFFFD]");
     private static final Pattern PEM_OR_COMMENT =
             Pattern.compile("(?m)-----BEGIN [A-Z0-9 ]++-----[^-]*+-----END [A-Z0-9 ]++-----|^#.*+");
@@ -33,7 +37,8 @@ public final class GuessableValues {
             return false;
         }
         String text = new String(value, StandardCharsets.UTF_8);
-        return LETTERS_AND_DIGITS.matcher(text).matches()
+        return (LETTERS_AND_DIGITS.matcher(text).matches()
+                        && !FEW_WORDS.matcher(text).matches())
                 || BINARY.matcher(text).find();
     }
 

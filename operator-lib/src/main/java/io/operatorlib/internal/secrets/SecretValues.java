@@ -46,6 +46,8 @@ public final class SecretValues {
             // the password of a URL, and its beginning up to a character that ends the host for a parser
             Pattern.compile("://[^/:@\\s]*+:([^\\s\"]{1,256})@"),
             Pattern.compile("://[^/:@\\s]*+:([^/?#@\\s]++)(?=[^\\s\",]{0,256}@)"),
+            // a login without a scheme, as Go's MySQL driver takes it
+            Pattern.compile("(?m)^[^/:@\\s]++:(?!//)([^\\s\"]{1,256})@"),
             Pattern.compile(
                     "(?i)(?:password|passwd|pwd|secret|token|[a-z_-]key)[\"']?+ *+[=:] *+[\"']?+([^\\s\"'&;,]++)"));
 
@@ -109,8 +111,16 @@ public final class SecretValues {
             add(bare, texts);
         }
         if (!key.endsWith(".crt")) {
-            PARTS.forEach(part -> part.matcher(bare).results().forEach(found -> add(found.group(1), texts)));
+            findParts(bare).forEach(part -> add(part, texts));
         }
+    }
+
+    /** The passwords inside a URL, a connection string, an option or a configuration file. */
+    public static List<String> findParts(String value) {
+        return PARTS.stream()
+                .flatMap(part -> part.matcher(value).results())
+                .map(found -> found.group(1))
+                .toList();
     }
 
     private static void add(String text, Set<String> texts) {

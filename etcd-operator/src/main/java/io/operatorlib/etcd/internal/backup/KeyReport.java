@@ -78,7 +78,7 @@ public final class KeyReport {
             return reportMissing(
                     plan,
                     "there is no Secret " + secret.get()
-                            + " in this namespace: create it, or correct spec.encryption.secret");
+                            + " in this namespace: create it, or name another in spec.encryption.secret");
         }
         // a program that has found no key at all stores nothing
         var failure = plan.conditions().stream()

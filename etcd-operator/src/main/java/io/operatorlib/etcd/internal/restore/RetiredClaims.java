@@ -3,6 +3,7 @@ package io.operatorlib.etcd.internal.restore;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.Meta;
 import io.operatorlib.Outcome;
+import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.naming.Labels;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
 import io.operatorlib.etcd.internal.cluster.spec.RestoreSource;
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
 /**
  * Names the retired claims when a new member gets no volume. They count against quotas and hold static volumes, and those of a restore
  * expire only when the cluster has its size again. The operator does not delete them to make room, because that would end the undo.
+ * Declined claims are not named, because they hold the only data of another cluster.
  */
 public final class RetiredClaims {
     /** As many as the largest usual cluster needs, and few enough for the 1,024 characters of an Event. */
@@ -31,6 +33,7 @@ public final class RetiredClaims {
         String names = view.seen().watched(V1PersistentVolumeClaim.class).stream()
                 .map(RestoreTarget::meta)
                 .filter(claim -> claim.labels().containsKey(Labels.RETIRED) && !claim.deleting())
+                .filter(claim -> !claim.annotations().containsKey(Annotations.DECLINED))
                 .map(Meta::name)
                 .filter(name -> !source.equals(Optional.of(name)))
                 .sorted()

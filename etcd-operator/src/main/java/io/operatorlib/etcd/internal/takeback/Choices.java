@@ -46,6 +46,10 @@ record Choices(
         if (namesOtherData(cluster)) {
             reasons.add("spec.restoreFrom names other data");
         }
+        String named = view.meta().annotations().getOrDefault(TAKE_BACK, cluster.id());
+        if (expected.isEmpty() && !named.equals(cluster.id())) {
+            reasons.add("the annotation " + TAKE_BACK + " names another cluster");
+        }
         reasons.addAll(new Weakening(stated, cluster).describe());
         return reasons.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", reasons));
     }

@@ -1,6 +1,7 @@
 package io.operatorlib.etcd.internal.takeback;
 
 import io.kubernetes.client.openapi.models.V1OwnerReference;
+import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.operatorlib.Meta;
 import io.operatorlib.Plan;
 import io.operatorlib.etcd.internal.cluster.naming.Ownership;
@@ -11,6 +12,7 @@ import io.operatorlib.etcd.internal.cluster.view.ClusterView;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Lets the Secrets that belong to the data live as long as the data: the CA, the clients' certificate, the operator's password and
@@ -26,17 +28,25 @@ final class SecretRetention {
         if (!view.hasFormed()) {
             return plan;
         }
-        var claims = kept.stream()
+        var voters = kept.stream()
                 .filter(claim -> view.record().formed().contains(claim.name()))
-                .map(claim -> new V1OwnerReference()
-                        .apiVersion("v1")
-                        .kind(Ownership.CLAIM)
-                        .name(claim.name())
-                        .uid(claim.meta().uid()))
                 .toList();
-        var wanted = claims.stream().map(V1OwnerReference::getUid).collect(Collectors.toSet());
+        var declined = view.seen().watched(V1PersistentVolumeClaim.class).stream()
+                .map(Part::of)
+                .filter(claim -> claim.isDeclined() && claim.mayHaveData())
+                .toList();
         var shared = SecretNames.shared(view.meta());
         for (var secret : view.seen().owned(IssuedSecret.class)) {
+            // the operator's password also opens the declined volumes, which a user can still take back
+            boolean opensDeclined = secret.name().equals(SecretNames.operatorUser(view.meta()));
+            var claims = Stream.concat(voters.stream(), opensDeclined ? declined.stream() : Stream.empty())
+                    .map(claim -> new V1OwnerReference()
+                            .apiVersion("v1")
+                            .kind(Ownership.CLAIM)
+                            .name(claim.name())
+                            .uid(claim.meta().uid()))
+                    .toList();
+            var wanted = claims.stream().map(V1OwnerReference::getUid).collect(Collectors.toSet());
             var present = secret.meta().owners().stream()
                     .filter(owner -> owner.kind().equals(Ownership.CLAIM))
                     .map(Meta.Owner::uid)

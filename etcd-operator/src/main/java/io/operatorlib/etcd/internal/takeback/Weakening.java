@@ -9,6 +9,7 @@ import io.operatorlib.etcd.internal.cluster.naming.Annotations;
 import io.operatorlib.etcd.internal.cluster.pods.MemberVolume;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.EtcdRelease;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -99,12 +100,14 @@ record Weakening(ClusterSpec stated, EarlierCluster cluster) {
         if (!stated.persistent()) {
             return Optional.of("spec.storage.emptyDir would move its data off the volumes");
         }
+        var effects = new ArrayList<String>();
         if (!MemberVolume.outlivesCluster(stated) && claims.stream().anyMatch(ClaimUpkeep::wasKept)) {
-            return Optional.of("spec.storage.persistent.retention would delete its volumes with this EtcdCluster");
+            effects.add("spec.storage.persistent.retention would delete its volumes with this EtcdCluster");
         }
-        return claims.stream().anyMatch(this::wouldBeReplaced)
-                ? Optional.of("spec.storage.persistent would replace its volumes with smaller ones or another class")
-                : Optional.empty();
+        if (claims.stream().anyMatch(this::wouldBeReplaced)) {
+            effects.add("spec.storage.persistent would replace its volumes with smaller ones or another class");
+        }
+        return effects.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", effects));
     }
 
     private boolean wouldBeReplaced(Part claim) {

@@ -58,6 +58,7 @@ final class KeptVolumesTest {
             {userSecret: root, authentication: {enabled: false}}                   | without a user
             {storage: {emptyDir: {}}}                                              | off the volumes
             {storage: {persistent: {size: 8Gi, retention: Delete}}}                | would delete its volumes
+            {storage: {persistent: {size: 1Gi, retention: Delete}}}                | would replace its volumes
             {storage: {persistent: {size: 1Gi}}}                                   | would replace its volumes
             {storage: {persistent: {size: 8Gi, storageClassName: slow}}}           | would replace its volumes
             {version: '3.5.35'}                                                    | downgrade it from 3.6.16

@@ -81,6 +81,10 @@ class AnswersTest {
         assertThat(listDeclinedIds()).containsExactly(first);
 
         site.loseAllButVolumes();
+        site.kubernetes.create(change(manifest, "{metadata: {annotations: {'" + GROUP + "take-back': 'abc'}}}"));
+        assertThat(question()).as("after a typo").contains("names another cluster");
+        site.delete();
+
         site.kubernetes.create(
                 change(manifest, "{metadata: {annotations: {'" + GROUP + "take-back': '" + first + "'}}}"));
         assertThat(awaitId()).isEqualTo(first);
@@ -122,13 +126,35 @@ class AnswersTest {
     }
 
     @Test
-    void otherUsersNeedAnAnswerAndTheSameOnesDoNot() {
+    void thePasswordOfDeclinedVolumesOutlivesTheClusterThatReplacedThem() {
+        runWithUsers();
+        String password = Comeback.CORE + "secrets/db-operator-user";
+        var before = site.kubernetes.get(password).orElseThrow().get("data");
+        site.kubernetes.create(change(
+                site.delete(),
+                "{spec: {userSecret: null, authentication: null, storage: {persistent: {retention: Delete}}}}"));
+        site.answer("To start empty");
+        awaitId();
+
+        site.delete();
+        sim.pass(UPKEEP);
+
+        assertThat(site.kubernetes.get(password).map(secret -> secret.get("data")))
+                .contains(before);
+    }
+
+    private void runWithUsers() {
         site.kubernetes.create(Comeback.CORE + "secrets", """
                 {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "root"},
                  "stringData": {"username": "root", "password": "first"}}""");
         site.cluster.editSpec("userSecret", "\"root\"");
         site.cluster.editSpec("authentication", "{\"enabled\": true}");
         run();
+    }
+
+    @Test
+    void otherUsersNeedAnAnswerAndTheSameOnesDoNot() {
+        runWithUsers();
         var manifest = site.loseAllButVolumes();
         for (String other : List.of(
                 "{authentication: {enabled: false}}",

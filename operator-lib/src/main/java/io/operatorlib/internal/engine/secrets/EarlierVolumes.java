@@ -63,7 +63,8 @@ import org.slf4j.Logger;
  * Keeps new random values away from the volumes that an earlier resource of the same name has left.
  *
  * <p><b>Flow.</b> Before a Secret is generated, and before a resource first writes a workload that refers to one: find the claims
- * that the workload mounts → refuse if one of them is older than the resource, unless a user has supplied it and it has no volume yet.
+ * that the workload mounts → refuse if one of them is older than the resource, unless a user has supplied it, and it has no volume yet or
+ * the workload is a Job.
  *
  * <p><b>Limits.</b> The permission to get claims is optional. Without it, there is only a warning in the log.
  */
@@ -380,7 +381,8 @@ final class EarlierVolumes {
         boolean supplied = !ofSet
                 && ManagedFields.entries(claim).stream()
                         .noneMatch(entry -> writer.managers().ours(Json.text(entry, "manager")));
-        if (supplied && isEmpty(claim)) {
+        // a Job is a client, such as a backup: the data in a user's claim does not expect its password
+        if (supplied && (isEmpty(claim) || workload.object() instanceof V1Job)) {
             return;
         }
         throw new StepRefusedException(

@@ -71,6 +71,8 @@ public final class CrashTest {
             return Serve.run(arguments.subList(1, arguments.size()), out, err, () -> cancelled);
         }
         var options = new Options();
+        // its warning about an unbalanced quote would show the value of --env
+        CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
         var parser = new CommandLine(options).setOverwrittenOptionsAllowed(true).setExpandAtFiles(false);
         try {
             parser.parseArgs(arguments.toArray(String[]::new));

@@ -83,6 +83,7 @@ final class RunLogs implements AutoCloseable {
 
         LogFile(Path path) throws IOException {
             this.path = path;
+            pending.deleteOnExit(); // after Ctrl-C, nobody closes it
         }
 
         @Override

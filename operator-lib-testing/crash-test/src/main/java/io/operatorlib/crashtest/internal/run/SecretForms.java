@@ -1,6 +1,7 @@
 package io.operatorlib.crashtest.internal.run;
 
 import com.google.gson.JsonPrimitive;
+import io.operatorlib.internal.secrets.SecretValues;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -39,7 +40,9 @@ final class SecretForms {
         if (value.length() < MIN_LENGTH || !values.add(value)) {
             return;
         }
-        Stream<String> passwords = PASSWORD_IN_URL.matcher(value).results().map(url -> url.group(1));
+        Stream<String> passwords = Stream.concat(
+                PASSWORD_IN_URL.matcher(value).results().map(url -> url.group(1)),
+                SecretValues.findParts(value).stream());
         Stream<String> encoded =
                 Stream.concat(Stream.of(value, value.strip()), passwords).flatMap(SecretForms::encode);
         Stream.concat(encoded, value.lines().map(String::strip))

@@ -6,6 +6,7 @@ import io.operatorlib.crashtest.internal.scenario.FaultKind;
 import io.operatorlib.crashtest.internal.scenario.Installation;
 import io.operatorlib.crashtest.internal.scenario.Scenario;
 import io.operatorlib.internal.json.Json;
+import io.operatorlib.internal.secrets.SecretValues;
 import io.operatorlib.testing.apiproxy.ApiProxy;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
@@ -53,6 +54,7 @@ public final class Secrets {
                     addVariable(name, value);
                 }
             });
+            SecretValues.findParts(argument).forEach(password -> forms.add(password, IN_SECRET));
         }
         Installation installation = scenario.launch().installation();
         Stream.concat(

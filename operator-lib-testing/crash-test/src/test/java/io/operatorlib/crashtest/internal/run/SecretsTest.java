@@ -62,6 +62,14 @@ class SecretsTest {
         assertThat(secrets.toPattern(base64(user + VALUE + "!"))).matches(".{1,6}\\*.{1,5}");
     }
 
+    @ParameterizedTest
+    @CsvSource({"user=app password=7Rw2LxZ9 ssl=on", "app:7Rw2LxZ9@tcp(db:3306)/shop"})
+    void thePasswordOfAConnectionStringIsConcealedOnItsOwn(String value) {
+        secrets.addObjects(List.of(secret("stringData", value)));
+
+        assertThat(secrets.conceal("refused 7Rw2LxZ9.")).isEqualTo("refused <secret>.");
+    }
+
     @Test
     void linesAndThePasswordOfAUrlAreConcealedOnTheirOwn() {
         secrets.addVariables(Map.of(

@@ -12,6 +12,8 @@ import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1DaemonSet;
 import io.kubernetes.client.openapi.models.V1Deployment;
+import io.kubernetes.client.openapi.models.V1Job;
+import io.kubernetes.client.openapi.models.V1JobSpec;
 import io.kubernetes.client.openapi.models.V1ObjectMeta;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaimVolumeSource;
 import io.kubernetes.client.openapi.models.V1Pod;
@@ -210,6 +212,21 @@ class SecretRulesTest {
         }
         apps.settle();
         assertThat(apps.reconciled("a")).startsWith("True");
+    }
+
+    @Test
+    void aJobMayMountAUsersOlderClaim() {
+        apps.cluster.create("/api/v1/namespaces/default/persistentvolumeclaims", """
+                {"metadata": {"name": "backups"}, "spec": {"volumeName": "old", "accessModes": ["ReadWriteOnce"],
+                 "resources": {"requests": {"storage": "1Gi"}}}}""");
+        var pod = mountWithPassword("backups");
+        pod.getSpec().restartPolicy("Never");
+        apps.start(seen -> plan().generate(login(seen).retained())
+                .apply(new V1Job().metadata(seen.childMeta("backup")).spec(new V1JobSpec().template(pod))));
+
+        apps.declare("a", "");
+
+        assertThat(apps.has(V1Job.class, "a-backup")).isTrue();
     }
 
     @ParameterizedTest

@@ -217,13 +217,19 @@ final class HelmChartIT {
         }
     }
 
-    /** Leaves out rules and dashboards, on which no value acts, the label that the Namespace has for its policy, and the order of variables. */
+    /** Leaves out rules, expressions and dashboards, on which no value acts, the label that the Namespace has for its policy, and the order of variables. */
     private List<JsonObject> renderWithoutContents(Path helm, Path chart, String values) throws Exception {
         Path file = Files.writeString(folder.resolve("values.yaml"), values);
         var made = objects(run(helm, "template", chart, "-nshop", "-f", file).successful());
         for (JsonObject object : made) {
             object.remove("rules");
             object.remove("data");
+            if (Json.text(object, "kind").equals("ValidatingAdmissionPolicy")) {
+                for (String list : List.of("validations", "matchConditions", "variables")) {
+                    Json.objects(object, "spec", list)
+                            .forEach(entry -> entry.keySet().removeAll(List.of("expression", "messageExpression")));
+                }
+            }
             if (Json.text(object, "kind").equals("Namespace")) {
                 Json.object(object, "metadata").remove("labels");
             }

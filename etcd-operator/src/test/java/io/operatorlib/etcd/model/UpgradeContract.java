@@ -104,13 +104,16 @@ abstract class UpgradeContract extends EtcdFixture {
         return nodes;
     }
 
+    /** 3.7.3 and the model panic at the entries that 3.5 writes for its former store. 3.7.5 drops them, and runs on. */
     @Test
-    void aMemberOf37InAClusterOf35FailsAlone() {
+    void aMemberOf37InAClusterOf35HarmsNoOtherAndCanGoBack() {
         var nodes = formWith(3, 5);
         restart(nodes.get(2), 7);
-        awaitExit(nodes.get(2), 2);
+        testbed.pass(COMPARED);
+        assertThat(testbed.exitCode(nodes.get(2)).orElse(2)).isEqualTo(2);
+        assertThat(nodes.subList(0, 2)).allMatch(node -> testbed.exitCode(node).isEmpty());
         assertThat(put(nodes.get(0), "k", "v")).isTrue();
-        start(nodes.get(2), 5);
+        restart(nodes.get(2), 5);
         awaitServing(3);
         assertThat(get(nodes.get(2), "k")).contains("v");
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * implementation must give the same responses. Times, UIDs, resource versions and addresses may differ, but must be equal
  * wherever the recorded ones are equal.
  *
- * <p>The responses are those of Kubernetes 1.37. A server that reports the version 1.34 must give that version's responses.
+ * <p>The responses are those of Kubernetes 1.37. A server that reports the version 1.34 or 1.38 must give that version's responses.
  *
  * <p>A subclass provides the API to test. The responses are stored in resources next to this class; a subclass for a real
  * server can record them again.
@@ -101,19 +101,24 @@ public abstract class KubeApiContract {
     @Execution(ExecutionMode.SAME_THREAD)
     Stream<DynamicContainer> answersAsKubernetesDoes() throws IOException {
         var containers = new ArrayList<DynamicContainer>();
-        List<Script.Case> earlier =
-                reportsVersion134() ? read("answers-of-1.34").cases() : List.of();
+        List<Script.Case> ofVersion = readCasesOfVersion();
         for (String name : SCRIPTS) {
             containers.add(
-                    DynamicContainer.dynamicContainer(name, tests(read(name).replaceCases(earlier))));
+                    DynamicContainer.dynamicContainer(name, tests(read(name).replaceCases(ofVersion))));
         }
         return containers.stream();
     }
 
-    private boolean reportsVersion134() {
-        try (ApiResponse version = api().send(ApiRequest.of(ApiRequest.Method.GET, "/version"))) {
-            return version.ok()
-                    && Json.text(Json.parse(version.text()), "gitVersion").startsWith("v1.34.");
+    /** The cases that the server's version answers otherwise than 1.37. */
+    private List<Script.Case> readCasesOfVersion() throws IOException {
+        try (ApiResponse response = api().send(ApiRequest.of(ApiRequest.Method.GET, "/version"))) {
+            String reported = response.ok() ? Json.text(Json.parse(response.text()), "gitVersion") : "";
+            for (String version : List.of("1.34", "1.38")) {
+                if (reported.startsWith("v" + version + ".")) {
+                    return read("answers-of-" + version).cases();
+                }
+            }
+            return List.of();
         }
     }
 

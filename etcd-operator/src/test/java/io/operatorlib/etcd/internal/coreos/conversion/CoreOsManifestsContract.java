@@ -190,7 +190,12 @@ final class CoreOsManifestsContract {
         assertThat(Json.at(old, "spec")).as(name).isEqualTo(Json.at(manifest.object(), "spec"));
         assertThat(Json.at(old, "metadata", "annotations")).as(name).isNull();
         if (withStatus) {
-            assertThat(Json.at(old, "status")).as(name).isEqualTo(Json.at(manifest.object(), "status"));
+            // the hub's observedGeneration shows in each version, so that tools wait for the operator
+            var shown = Json.object(old, "status").deepCopy();
+            assertThat(shown.remove("observedGeneration"))
+                    .as(name)
+                    .isIn(null, Json.at(hub, "status", "observedGeneration"));
+            assertThat(shown).as(name).isEqualTo(Json.object(manifest.object(), "status"));
         }
         if (!manifest.hubSpec().isJsonNull()) {
             assertThat(Json.at(hub, "spec")).as(name).isEqualTo(manifest.hubSpec());
@@ -233,7 +238,9 @@ final class CoreOsManifestsContract {
         var names = new ArrayList<String>();
         client.list(ListQuery.all(hub).in("default"), object -> names.add(Json.text(object, "metadata", "name")));
         assertThat(names).contains("tls");
-        assertThatThrownBy(() -> client.get(at(CustomResources.CLUSTERS, "v1beta2"), key("tls")))
+        // a write, because Kubernetes 1.38 serves a read from its cache of converted objects
+        var late = Json.parse("{metadata: {name: late}, spec: {size: 3, version: 3.6.18}}");
+        assertThatThrownBy(() -> client.create(at(CustomResources.CLUSTERS, "v1beta2"), "default", late, "kubectl"))
                 .hasMessageContaining("conversion webhook for");
         assertThat(client.find(hub, key("tls"))).isPresent();
         assertThat(client.delete(hub, key("tls"), DeleteOptions.DEFAULT)).isTrue();

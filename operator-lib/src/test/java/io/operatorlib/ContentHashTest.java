@@ -70,7 +70,8 @@ class ContentHashTest {
                 "bundle=CERTIFICATECERTIFICATE empty=",
                 "truststore.p12=PKCS12",
                 "tls.key=<key> passphrase=Winter2027",
-                "username=admin drawn=q7Rw2LxZ9vKd"
+                "username=admin drawn=q7Rw2LxZ9vKd",
+                "drawn=standine007487fd7d0302ca313fd005"
             })
     void certificatesAndGeneratedValuesAreHashedAlone(String entries) {
         V1Secret secret = observe("one", entries);

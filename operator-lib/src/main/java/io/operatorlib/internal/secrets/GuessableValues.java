@@ -20,6 +20,9 @@ public final class GuessableValues {
     /** Such as {@code MyCompany2027}. About one random value of twelve characters in a hundred looks like this too. */
     private static final Pattern FEW_WORDS = Pattern.compile("(?=.{0,19}$)(?=.*[a-z]{4})(?:[A-Z]?[a-z]++|[0-9]++)++");
 
+    /** As from {@code openssl rand -hex}, and as in the values that an upgrade test records in place of generated ones. */
+    private static final Pattern HEXADECIMAL = Pattern.compile("[0-9a-f]{24}");
+
     private static final Pattern BINARY = Pattern.compile("[\\x00-\\x08\\x0e-\\x1f\\uFFFD]");
     private static final Pattern PEM_OR_COMMENT =
             Pattern.compile("(?m)-----BEGIN [A-Z0-9 ]++-----[^-]*+-----END [A-Z0-9 ]++-----|^#.*+");
@@ -39,6 +42,7 @@ public final class GuessableValues {
         String text = new String(value, StandardCharsets.UTF_8);
         return (LETTERS_AND_DIGITS.matcher(text).matches()
                         && !FEW_WORDS.matcher(text).matches())
+                || HEXADECIMAL.matcher(text).find()
                 || BINARY.matcher(text).find();
     }
 

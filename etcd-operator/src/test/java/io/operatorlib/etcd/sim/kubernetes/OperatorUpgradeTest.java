@@ -19,6 +19,7 @@ class OperatorUpgradeTest {
         var scenario = ChaosScenario.ofFixture(
                         "etcd",
                         sim -> TestCluster.withFixedNames(sim, role)
+                                .version("3.6.16") // that of the recorded clusters
                                 .withBudgets()
                                 .withStorage(),
                         TestCluster::kubernetes)

@@ -63,11 +63,15 @@ class RestoreTargetsTest {
         edit(KEYS, "TargetUnavailable.*has ended");
         assertThat(get("EtcdRestore", "back").toString()).contains("\"type\":\"Failed\"");
         edit("to: {latest: true}", "needs exactly one");
-        assertThat(get("EtcdRestore", "back").toString()).doesNotContain("\"type\":\"Failed\"");
+        assertThat(Json.objects(get("EtcdRestore", "back"), "status", "conditions"))
+                .filteredOn(condition -> Json.text(condition, "type").equals("Failed"))
+                .map(condition -> Json.text(condition, "reason"))
+                .containsExactly("SpecInvalid");
         assertThat(cluster.model().clusters()).containsExactly(old);
         assertThat(cluster.model().running(old)).hasSize(1);
 
         edit("to: {revision: null}", "Restored.*proven up to revision");
+        assertThat(get("EtcdRestore", "back").toString()).doesNotContain("\"type\":\"Failed\"");
         assertThat(cluster.state().newest()).isNotEqualTo(old);
         assertThat(keys()).containsKey("late");
         assertThat(Json.object(get("EtcdRestore", "back"), "status", "restoredTo")

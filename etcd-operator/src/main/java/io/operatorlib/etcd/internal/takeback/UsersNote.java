@@ -6,6 +6,7 @@ import io.operatorlib.etcd.EtcdCluster;
 import io.operatorlib.etcd.internal.backup.shared.BackupNames;
 import io.operatorlib.etcd.internal.cluster.bootstrap.BootstrapRecord;
 import io.operatorlib.etcd.internal.cluster.spec.AuthSpec;
+import io.operatorlib.etcd.internal.cluster.spec.ClientAccessCheck;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterSpec;
 import io.operatorlib.etcd.internal.cluster.spec.ClusterStatus;
 import java.util.Comparator;
@@ -41,6 +42,9 @@ final class UsersNote {
 
     /** Without {@code spec.authentication} the users stay, and so does their hash. But somebody may turn authentication on by hand. */
     static Plan<ClusterStatus> update(Plan<ClusterStatus> plan, ClusterSpec spec, Part part) {
+        if (ClientAccessCheck.userProblem(spec).isPresent()) {
+            return plan; // a refused edit changes no user
+        }
         var auth = spec.authentication();
         String present = part.annotation(NOTE);
         if (auth == null) {

@@ -25,7 +25,7 @@ public final class ClientAccessCheck {
         return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
     }
 
-    private static Optional<String> userProblem(ClusterSpec spec) {
+    public static Optional<String> userProblem(ClusterSpec spec) {
         var tls = spec.tls();
         var auth = spec.authentication();
         if (tls == null || tls.asksForCertificates() || auth == null) {

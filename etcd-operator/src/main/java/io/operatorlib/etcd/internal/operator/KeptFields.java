@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.operator;
 
-import com.google.common.base.Splitter;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServiceSpec;
@@ -73,7 +72,7 @@ final class KeptFields {
         String backup = spec.statedUpgradeBackup() == null ? notes.get(BACKUP) : spec.statedUpgradeBackup();
         String ranges = notes.get(RANGES);
         var service = ranges != null && spec.service().omitsSourceRanges()
-                ? spec.service().withSourceRanges(Splitter.on(',').splitToList(ranges))
+                ? spec.service().withSourceRanges(List.of(ranges.split(",", -1)))
                 : spec.clientService();
         return written.withSpec(spec.withKept(protection, backup, service));
     }

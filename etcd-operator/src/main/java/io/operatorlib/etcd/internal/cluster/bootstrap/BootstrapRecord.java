@@ -1,6 +1,5 @@
 package io.operatorlib.etcd.internal.cluster.bootstrap;
 
-import com.google.common.base.Splitter;
 import com.google.gson.Gson;
 import com.google.gson.reflect.TypeToken;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
@@ -151,7 +150,7 @@ public record BootstrapRecord(
         String names = find(seen)
                 .map(map -> annotations(map).getOrDefault(DEFAULT_REQUESTS, ""))
                 .orElse(FIRST_DEFAULT_REQUESTS);
-        return Splitter.on(',').omitEmptyStrings().splitToList(names);
+        return names.isEmpty() ? List.of() : List.of(names.split(",", -1));
     }
 
     public static BootstrapRecord read(V1ConfigMap map) {

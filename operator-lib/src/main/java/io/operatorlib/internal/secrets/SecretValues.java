@@ -54,7 +54,7 @@ public final class SecretValues {
     private final Set<String> texts;
     private final long size;
 
-    /** Made for the first message. Two threads may each make it, which does no harm. */
+    /** Initialized lazily, for the first message. The race is benign: two threads would build equal indexes. */
     private volatile @Nullable SharedRuns runs;
 
     public SecretValues(Set<String> texts) {
